@@ -4,6 +4,7 @@ import { TabState } from "./Heartbeat.ts"
 import { Count, PeerId } from "./Ids.ts"
 import { MatchPosition } from "./MatchPosition.ts"
 import { optional } from "./Optional.ts"
+import { Members } from "./Pair.ts"
 import { PartyCard } from "./Party.ts"
 import { RulesId } from "./RulesId.ts"
 
@@ -42,6 +43,8 @@ export const Card = Schema.Struct({
   isUnsaved: optional(Schema.Boolean),
   /** Set by a replica that has a host. */
   host: optional(PeerId),
+  /** The members of the pair, as its host has last named them. Set by a replica. */
+  pair: optional(Members),
   /** Whether this replica has caught up with a host, so that it could continue the match. */
   holdsMatch: optional(Schema.Boolean),
   /** Whether this replica gets the host's events seconds late (see `core/tab/roles/Lag`). */
@@ -53,8 +56,10 @@ export const Card = Schema.Struct({
   position: optional(MatchPosition),
   /** Some of the absent tabs that may have played on without this one. */
   awaits: optional(Schema.Array(PeerId).pipe(Schema.maxItems(awaitsMax))),
-  /** Set if the tab has no reason to wait for anybody, or its player has chosen not to. */
+  /** Set if the tab has no reason to wait for anybody, in a match that has no pair yet. */
   isReady: optional(Schema.Boolean),
+  /** Set if its player has chosen to continue without the absent tabs. Any replica may then become the host. */
+  hasChosen: optional(Schema.Boolean),
   /** Set without a host, if replicas may have used epochs beyond `position` (see `core/tab/checkpoints/UsedEpochs`). */
   usedEpoch: optional(Count),
   /** How many light clients take their checkpoints from this replica. */

@@ -9,6 +9,7 @@ import { HandshakeMessage } from "./Handshake.ts"
 import { Heartbeat } from "./Heartbeat.ts"
 import { InputMessage } from "./Input.ts"
 import { LeadershipMessage } from "./Leadership.ts"
+import { PairMessage } from "./Pair.ts"
 import { RaftFrame } from "./Raft.ts"
 import { RelayMessage, RoutesMessage } from "./Relay.ts"
 import { ProgressMessage, ReplicationMessage, SyncMessage } from "./Replication.ts"
@@ -39,6 +40,7 @@ export const conversations: {
   readonly call: { readonly schema: typeof CallMessage; readonly delivery: "replication" }
   readonly group: { readonly schema: typeof GroupMessage; readonly delivery: "control" }
   readonly leadership: { readonly schema: typeof LeadershipMessage; readonly delivery: "control" }
+  readonly pair: { readonly schema: typeof PairMessage; readonly delivery: "control" }
 } = {
   handshake: { schema: HandshakeMessage, delivery: "control" },
   beat: { schema: Heartbeat, delivery: "hint" },
@@ -56,7 +58,8 @@ export const conversations: {
   shards: { schema: ShardMessage, delivery: "replication" },
   call: { schema: CallMessage, delivery: "replication" },
   group: { schema: GroupMessage, delivery: "control" },
-  leadership: { schema: LeadershipMessage, delivery: "control" }
+  leadership: { schema: LeadershipMessage, delivery: "control" },
+  pair: { schema: PairMessage, delivery: "control" }
   // oxlint-disable-next-line typescript/no-explicit-any -- any schema will do here
 } as const satisfies Record<string, { readonly schema: Schema.Schema<any, any>; readonly delivery: DeliveryClass }>
 

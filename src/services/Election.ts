@@ -55,6 +55,11 @@ export interface ElectionService {
    */
   readonly offers: Stream.Stream<Pick<typeof HandOver.Type, "reign" | "cuts">>
   readonly takeOver: (over: ReignRef) => Effect.Effect<void>
+  /** Lets a node that plays with tabs claim a reign at once, or give one up. Only the bully election has it. @internal */
+  readonly paired?: {
+    readonly claim: (formerPartner: PeerId | null) => Effect.Effect<void>
+    readonly resign: Effect.Effect<void>
+  }
   /**
    * Registers the function that computes this reign's weight, which decides the winner when a partition heals. A stored
    * match that has just been resumed sets `outranksUpTo`, and then wins over any match with at most that many events.

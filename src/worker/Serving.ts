@@ -13,6 +13,7 @@ import { Roles } from "../layers/tab/Roles.ts"
 import { RoomOrders } from "../layers/tab/RoomOrders.ts"
 import * as SavedStore from "../layers/tab/SavedStore.ts"
 import { removeAll } from "../layers/tab/Store.ts"
+import * as StoredPair from "../layers/tab/StoredPair.ts"
 import * as TabNode from "../layers/tab/TabNode.ts"
 import { TabRole } from "../layers/tab/TabRole.ts"
 import { Tunnels } from "../layers/tab/Tunnels.ts"
@@ -25,6 +26,7 @@ import { Election } from "../services/Election.ts"
 import { ClusterMembers, MembersError } from "../services/network/ClusterMembers.ts"
 import { background, Supervisor } from "../services/node/Supervisor.ts"
 import { PageThread } from "../services/tab/PageThread.ts"
+import type { NodeLocks } from "../services/tab/Pairing.ts"
 import { TabPresence } from "../services/tab/TabPresence.ts"
 
 type Needs = ClusterMembers | PartyLinks | PartyMoves | RoomOrders | TabRole
@@ -101,6 +103,7 @@ export interface Surroundings {
   readonly post: (message: FromWorker) => void
   readonly ask: (question: Question) => Effect.Effect<unknown>
   readonly openDatabase: (name: string) => SavedStore.Options["open"]
+  readonly locks: NodeLocks | undefined
   /** Interrupts the rules that `hostless build` has compiled, if they run for longer than this. */
   readonly limitRules?: (limitMs: number) => void
 }
@@ -126,7 +129,8 @@ export const noFacts: Facts = {
 }
 
 const run = Effect.fnUntraced(
-  function*(load: TabNode.EngineLoader, game: AnyGame, { ask, inbox, limitRules, openDatabase, post }: Surroundings) {
+  function*(load: TabNode.EngineLoader, game: AnyGame, surroundings: Surroundings) {
+    const { ask, inbox, limitRules, locks, openDatabase, post } = surroundings
     const start = (yield* inbox.take) as Start
     const { ruleTimeoutMs = usualRuleTimeoutMs } = start.timeouts
     if (start.codeHash !== undefined) limitRules?.(ruleTimeoutMs)
@@ -144,7 +148,7 @@ const run = Effect.fnUntraced(
     const isNewVoter = start.isOutdated && game.ordering === "committed"
     const store = yield* SavedStore.make({
       open: openDatabase(start.database),
-      discard: start.isOutdated ? [removeAll("identity"), removeAll("raft/")] : [],
+      discard: start.isOutdated ? [removeAll("identity"), removeAll("raft/"), StoredPair.forget] : [],
       onOutdated: (isOutdated) => Effect.map(ask({ _tag: "outdated", isOutdated }), () => learn({}))
     })
     if (start.isOutdated && store.isSaved()) yield* ask({ _tag: "outdated", isOutdated: false })
@@ -199,6 +203,7 @@ const run = Effect.fnUntraced(
         learn({ ...rest, standing: standing === "waiting" ? withoutRooms : standing }),
       onMove: (invitation) => post({ _tag: "move", invitation: Redacted.value(invitation) }),
       store,
+      locks,
       transport: WebRtcWorker.layer({ port: start.bridge, onProgress: learn, probe })
     })
     yield* Effect.scoped(serve).pipe(

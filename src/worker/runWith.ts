@@ -6,6 +6,7 @@ import { install } from "../core/host/faults/TimeLimit.ts"
 import * as LoopTimer from "../core/tab/LoopTimer.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { prepare } from "../games/Prepare.ts"
+import * as NodeLocks from "../layers/tab/NodeLocks.ts"
 import * as StoreIndexedDb from "../layers/tab/StoreIndexedDb.ts"
 import type { EngineLoader } from "../layers/tab/TabNode.ts"
 import { listen } from "../protocol/PagePorts.ts"
@@ -33,6 +34,7 @@ export const runWith = (load: EngineLoader, game: AnyGame | Promise<AnyGame>): v
   const inbox = Effect.runSync(Mailbox.make<ToWorker>())
   addEventListener("message", ({ data }: MessageEvent<ToWorker>) => inbox.unsafeOffer(data))
   const rules = Effect.tap(Effect.promise(async () => game), (loaded) => Effect.promise(() => prepare(loaded)))
-  const program = serve(load, rules, { inbox, post, ask, limitRules, openDatabase: StoreIndexedDb.open })
+  const locks = "locks" in navigator ? NodeLocks.over(navigator.locks) : undefined
+  const program = serve(load, rules, { inbox, post, ask, limitRules, locks, openDatabase: StoreIndexedDb.open })
   Effect.runFork(Logger.withMinimumLogLevel(program, LogLevel.Warning))
 }

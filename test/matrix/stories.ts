@@ -44,18 +44,18 @@ const table = {
 
   "the host is cut off, and the network heals": {
     tell: async ({ ledger, mode, running, world }) => {
+      const bothPlay = !mode.hasMajority && mode.engine !== "tabs"
       await ledger.play()
       await ledger.during(async () => {
         running.cut(await running.host())
-        // Without a majority, both sides have to acknowledge moves.
-        await (mode.hasMajority ? world.sleep(4_000) : ledger.play())
+        await (bothPlay ? ledger.play() : world.sleep(4_000))
         // The first moves were also sent to the old host, and may still reach it.
-        if (!mode.hasMajority) await ledger.play()
+        if (bothPlay) await ledger.play()
         running.heal()
         await running.settle()
       })
       await ledger.play()
-      assert.equal(entriesOf(ledger.history, "vanished").length > 0, !mode.hasMajority, "story: one side loses")
+      assert.equal(entriesOf(ledger.history, "vanished").length > 0, bothPlay, "story: one side loses")
     }
   },
 
@@ -108,7 +108,7 @@ const table = {
   "a sleeping room and its deadline survive a crash of all nodes": {
     needs: (mode) => hasStorage(mode) && mode.ordering !== "committed",
     rules: { lifetime: { roomMs: 30 * 86_400_000 } },
-    tell: async ({ ledger, running, world }) => {
+    tell: async ({ ledger, mode, running, world }) => {
       await ledger.move("Ada", { deadlineMs: 60_000 })
       const { nodes, players } = running
       const seats = () => Promise.all(players.map(async (player) => (await running.roomOf(player)).seat))
@@ -120,6 +120,8 @@ const table = {
       await running.start(...nodes)
       await running.settle()
       for (const player of players) await running.join(player)
+      // The last tabs closed during play, which is an outage, so the timer still has its time.
+      if (mode.engine === "tabs") await world.sleep(60_000)
       await ledger.play()
       assert.deepEqual([ledger.view("Ada").deadlines, await seats()], [["deadline of Ada-1"], before])
     }

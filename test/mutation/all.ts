@@ -25,6 +25,7 @@ import { mutants as records } from "../layers/storage/journal/mutants.ts"
 import { mutants as evenings } from "../layers/tab/evenings/mutants.ts"
 import { mutants as classrooms } from "../layers/tab/light/evenings/mutants.ts"
 import { mutants as heirs } from "../layers/tab/light/heirMutants.ts"
+import { mutants as pair } from "../layers/tab/light/pairMutants.ts"
 import { mutants as absences } from "../matrix/absenceMutants.ts"
 import { mutants as deletions } from "../matrix/backendMutants.ts"
 import { mutants as clocks } from "../matrix/clockMutants.ts"
@@ -92,6 +93,7 @@ const suites = {
   inspector,
   webrtc,
   heirs,
+  pair,
   evenings,
   classrooms
 }

@@ -25,6 +25,7 @@ import { play as records } from "../layers/storage/journal/recordRules.ts"
 import { play as evenings } from "../layers/tab/evenings/stories.ts"
 import { play as classrooms } from "../layers/tab/light/evenings/stories.ts"
 import { play as heirs } from "../layers/tab/light/heirStories.ts"
+import { play as pair } from "../layers/tab/light/pairStories.ts"
 import { play as absences } from "../matrix/absences.ts"
 import { play as deletions } from "../matrix/backendDeletions.ts"
 import { play as clocks } from "../matrix/clocks.ts"
@@ -102,6 +103,7 @@ const plays: Readonly<Record<Suite, Play<never>>> = {
   inspector,
   webrtc,
   heirs,
+  pair,
   evenings,
   classrooms
 }

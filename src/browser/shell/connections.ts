@@ -59,6 +59,8 @@ export class Connections {
     this.shown = key
     this.problems.replaceChildren(...notes(diagnoses))
     const close = button("secondary", words.close, () => this.notice.replaceChildren())
-    this.notice.replaceChildren(...diagnoses.length === 0 ? [] : [...notes(diagnoses), close])
+    // A player who cannot be reached gets the advice on their own page.
+    const own = diagnoses.filter(({ peer }) => peer === null)
+    this.notice.replaceChildren(...own.length === 0 ? [] : [...notes(own), close])
   }
 }

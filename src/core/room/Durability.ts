@@ -41,3 +41,7 @@ export const needsSync = (before: RoomState, event: Event, after: RoomState): bo
 /** Whether a runner has to store these events before it shows them. Its epochs are in the registry. */
 export const hasMove = (before: RoomState, events: ReadonlyArray<Event>, after: RoomState): boolean =>
   events.some((event) => event._tag !== "reigned" && needsSync(before, event, after))
+
+/** Whether these events only pass time and apply inputs, within one reign. */
+export const areTicks = (before: RoomState | null, events: ReadonlyArray<Event>, after: RoomState): boolean =>
+  before !== null && before.reign.epoch === after.reign.epoch && !hasMove(before, events, after)

@@ -35,6 +35,10 @@ export class Followers {
   private readonly held = new Map<PeerId, Map<RoomId, Seq>>()
   /** Each room's first event in this reign. A follower that holds it holds everything shown earlier. */
   private readonly beganWith = new Map<RoomId, Seq>()
+  /** Each room's last event in this reign that is more than a tick. */
+  private readonly movedAt = new Map<RoomId, Seq>()
+  /** How much of each room the followers have been told to show. Kept only between tabs. */
+  readonly told = new Map<RoomId, Seq>()
   /** Live peers that may soon follow, and until when each is awaited. */
   private readonly expected = new Map<PeerId, number>()
   private readonly readers = new Set<PeerId>()
@@ -47,6 +51,8 @@ export class Followers {
   private turn = 0
   /** Until when a host without followers shows nothing, because it may have lost its own network. */
   cutOffUntilMs = -Infinity
+  /** Between tabs, the follower that must hold whatever is shown. A host that is `barred` shows nothing (see `core/pair`). */
+  partner: PeerId | "barred" | null = null
 
   /** `isStoring`: whether the host itself counts towards a majority. */
   constructor(private readonly quorum: Quorum | null, private readonly isStoring: () => boolean = () => true) {}
@@ -89,7 +95,7 @@ export class Followers {
   }
 
   /**
-   * The recipients of the next events. Without a quorum clients need only one holder, so of followers B, C, D and E, B
+   * The recipients of the next events, apart from the partner. Without a quorum clients need only one holder, so of followers B, C, D and E, B
    * and D acknowledge one tick and C and E the next. `isTick` means that more events will follow shortly.
    */
   audience(isTick: boolean): Audience {
@@ -97,6 +103,7 @@ export class Followers {
     const isInTurns = isTick && this.quorum === null && this.held.size - this.feeds.size >= inTurnsFrom
     let turn = isInTurns ? this.turn ^= 1 : 0
     for (const peer of this.appliers) {
+      if (peer === this.partner) continue
       audience[!this.readers.has(peer) ? "plain" : isInTurns && turn++ % 2 === 1 ? "unasked" : "asked"].push(peer)
     }
     return audience
@@ -144,6 +151,17 @@ export class Followers {
     return this.lacking.get(room)?.get(peer) === "declined"
   }
 
+  lacksAny(peer: PeerId): boolean {
+    return [...this.lacking.values()].some((peers) => peers.has(peer))
+  }
+
+  /** The partner's own audience, if it gets events. It acknowledges all of them. */
+  ofPartner(): Audience | null {
+    const { partner } = this
+    if (partner === null || partner === "barred" || !this.has(partner) || this.feeds.has(partner)) return null
+    return { plain: [], asked: [], unasked: [], [this.readers.has(partner) ? "asked" : "plain"]: [partner] }
+  }
+
   isLacked(room: RoomId): boolean {
     return (this.lacking.get(room)?.size ?? 0) > 0
   }
@@ -175,6 +193,8 @@ export class Followers {
   /** The room has left the host's memory. */
   forget(room: RoomId): void {
     this.beganWith.delete(room)
+    this.movedAt.delete(room)
+    this.told.delete(room)
     this.lacking.delete(room)
     for (const rooms of this.held.values()) rooms.delete(room)
   }
@@ -184,8 +204,20 @@ export class Followers {
     this.beganWith.set(room, seq)
   }
 
-  /** Whether the host is alone, and waits because the others may be playing on without it. */
+  /** Records an event that is more than a tick. */
+  moved(room: RoomId, seq: Seq): void {
+    this.movedAt.set(room, seq)
+  }
+
+  /** Whether the partner has yet to acknowledge a move. The others hear of that at once, and of a plain tick with the next one. */
+  awaitsPartner(room: RoomId): boolean {
+    const { partner } = this
+    return partner !== null && (partner === "barred" || this.heldBy(partner, room) < (this.movedAt.get(room) ?? 1))
+  }
+
+  /** Whether the host waits, because the others may be playing on without it. */
   isCutOff(nowMs: number): boolean {
+    if (this.partner !== null) return this.partner === "barred" || !this.has(this.partner)
     return this.quorum === null && this.held.size === 0 && nowMs < this.cutOffUntilMs
   }
 
@@ -195,6 +227,9 @@ export class Followers {
    * takes longer than `expectedMs` is ignored.
    */
   shownSeq(room: RoomId, tip: Seq, nowMs: number): Seq {
+    if (this.partner !== null) {
+      return (this.partner === "barred" ? 0 : Math.min(tip, this.heldBy(this.partner, room))) as Seq
+    }
     if (this.quorum === null && this.held.size === 0) {
       if (this.expected.size > 0) { for (const untilMs of this.expected.values()) if (nowMs < untilMs) return 0 as Seq }
       return this.isCutOff(nowMs) ? 0 as Seq : tip
@@ -206,8 +241,11 @@ export class Followers {
     return Held.shown(tip, held, this.quorum, own)
   }
 
-  /** What a follower's clients may see once it holds the room up to `tip`. Without a quorum, everything. */
+  /** What a follower's clients may see once it holds the room up to `tip`. Without a quorum or a partner, everything. */
   shownThere(room: RoomId, tip: Seq, nowMs: number): Seq {
+    if (this.partner !== null) {
+      return Math.max(this.shownSeq(room, tip, nowMs), Math.min(tip, this.told.get(room) ?? 0)) as Seq
+    }
     return this.quorum === null ? tip : this.shownSeq(room, tip, nowMs)
   }
 

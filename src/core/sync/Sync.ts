@@ -131,10 +131,15 @@ export interface Context {
   readonly head: (room: RoomId) => Head | undefined
   /** Whether a peer's copy cannot be continued. The driver then keeps its room closed, unless another copy is as new. */
   readonly isUnusable?: (peer: PeerId, head: Head) => boolean
+  /** A peer that can hold nothing that was shown and that this node lacks. Its answer is not awaited. */
+  readonly formerPartner?: PeerId | null | undefined
   /** Set if this node restarted from its journal. */
   readonly restart?: ColdStart.Restart | null
-  /** Whether this node has the rules to continue its logs as they are now. Until it has, the sync keeps reading its peers'. */
-  readonly mayBegin?: () => boolean
+  /**
+   * Whether this node has the rules and the right to continue its logs as they are now. Until it has, the sync keeps reading
+   * its peers'. `read` are those whose logs it has in full.
+   */
+  readonly mayBegin?: (read: ReadonlyArray<PeerId>) => boolean
 }
 
 export interface Step {
@@ -175,7 +180,7 @@ export const step = (state: State, input: Input, context: Context): Step => {
     case "accepted": {
       if (state.stage === "over") return { state, outputs: [] }
       const begun: State = { ...state, stage: "begun" }
-      return input.whole && state.quorum === null && context.mayBegin?.() !== false
+      return input.whole && state.quorum === null && context.mayBegin?.([]) !== false
         ? over(begun)
         : settle(begun, context)
     }
@@ -246,7 +251,9 @@ const settle = (state: State, context: Context): Step => {
     ? narrowPatienceMs
     : patienceMs + 2 * resentMs(longestOf(context.health))
   const isLate = (since: number) => quorum === null && context.nowMs - since >= withinMs
-  const waits = awaited(state, context).some((peer) => counts(state, peer) && !state.answers.has(peer))
+  const waits = awaited(state, context).some((peer) =>
+    peer !== context.formerPartner && counts(state, peer) && !state.answers.has(peer)
+  )
   if (waits && !isLate(sinceMs) && !hasIntactMajority(state)) return { state, outputs: [] }
   if (quorum === null && context.restart != null && ColdStart.waits(context.restart, state.answers)) {
     return { state, outputs: [] }
@@ -264,7 +271,7 @@ const settle = (state: State, context: Context): Step => {
     } else now = without(now, peer)
   }
   if (!heardEnough(now)) return { state: now, outputs: [] }
-  if (context.mayBegin?.() !== false) return over(now)
+  if (context.mayBegin?.([...now.answers.keys()].filter((peer) => !mute.has(peer))) !== false) return over(now)
   // A peer that arrives during the wait gets as much time to answer as the others had.
   return { state: { ...now, isWaiting: true, sinceMs: context.nowMs }, outputs: [{ _tag: "yield" }] }
 }

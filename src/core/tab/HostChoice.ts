@@ -14,7 +14,7 @@ const unfit = 0
 const ranks: { readonly [state in TabState]: number } = { suspending: unfit, hidden: 1, visible: 2 }
 const rankOfProcess = 3
 
-const rankOf = ({ isOverloaded, tab }: Candidate): number =>
+export const rankOf = ({ isOverloaded, tab }: Candidate): number =>
   isOverloaded ? unfit : tab === null ? rankOfProcess : ranks[tab]
 
 /** Whether the follower is fit to host, and no less so than the host. */
@@ -24,13 +24,18 @@ export const isAsFit = (follower: Candidate, host: Candidate): boolean =>
 /**
  * The follower that should take over, or null. A host hands over if it is overloaded or about to be suspended, or if it
  * `isStandIn`: it has just won an election, which only compares ids. Otherwise it stays, even if a better node joins.
+ * Of equals it prefers its `partner`, which can get the right to continue even if this host's link fails.
  */
 export const successorOf = (
   host: Candidate,
   followers: ReadonlyArray<Candidate>,
-  isStandIn: boolean
+  isStandIn: boolean,
+  partner: PeerId | null = null
 ): PeerId | null => {
   if (rankOf(host) > unfit && !isStandIn) return null
   const better = followers.filter((follower) => rankOf(follower) > rankOf(host))
-  return better.sort((a, b) => rankOf(b) - rankOf(a) || (a.peerId < b.peerId ? 1 : -1))[0]?.peerId ?? null
+  const isPartner = ({ peerId }: Candidate): number => Number(peerId === partner)
+  return better.sort((a, b) =>
+    rankOf(b) - rankOf(a) || isPartner(b) - isPartner(a) || (a.peerId < b.peerId ? 1 : -1)
+  )[0]?.peerId ?? null
 }

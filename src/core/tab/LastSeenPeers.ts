@@ -41,7 +41,6 @@ export class LastSeenPeers {
   /** The peers' timeout. After twice that long, they may have chosen another host and played on. Null for a light client. */
   suspectAfterMs: number | null = null
   private lookedAtMs: number | null = null
-  private isDismissed = false
 
   constructor(private readonly self: PeerId, private expected: ReadonlyArray<PeerId>, nowMs: number) {
     this.backAtMs = nowMs
@@ -80,13 +79,7 @@ export class LastSeenPeers {
   played(peers: ReadonlyMap<PeerId, Peer>, nowMs: number): void {
     if (this.away === "frozen" && nowMs - this.backAtMs < Math.min(bufferedMsMax, this.frozenForMs)) return
     this.away = null
-    this.isDismissed = false
     this.expected = [...peers.keys()]
-  }
-
-  /** The player has chosen to continue without the absent nodes. */
-  dismiss(): void {
-    this.isDismissed = this.away !== null
   }
 
   /** The nodes that this tab must wait for. */
@@ -97,7 +90,7 @@ export class LastSeenPeers {
 
   /** The nodes that may have played on, as far as this tab knows by itself. */
   missing(peers: ReadonlyMap<PeerId, Peer>): ReadonlyArray<PeerId> {
-    if (this.away === null || this.isDismissed) return []
+    if (this.away === null) return []
     const all = new Set(this.expected.flatMap((id) => [id, ...peers.get(id)?.awaits ?? []]))
     return [...all].filter((id) => id !== this.self && peers.get(id)?.isHeard !== true)
   }

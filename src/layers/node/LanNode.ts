@@ -1,6 +1,7 @@
 /** A complete LAN node, as started by `hostless play`, for programs that run their own game. */
 import { type Config, Effect, Layer } from "effect"
 import { join } from "node:path"
+import { tabSettings } from "../../core/tab/Settings.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { AddressLimits, type PerAddress, usual } from "../../services/clients/AddressLimits.ts"
 import { Capacity, type NodeCapacity, ofPlayer, ofServer } from "../../services/clients/Capacity.ts"
@@ -38,6 +39,7 @@ import { expandHome } from "../network/identity/UserPath.ts"
 import * as JournalFiles from "../storage/journal/JournalFiles.ts"
 import * as JournalOver from "../storage/journal/JournalOver.ts"
 import * as NodeTransport from "./NodeTransport.ts"
+import * as PairFile from "./PairFile.ts"
 import * as ProcessMemory from "./ProcessMemory.ts"
 import * as Rehearsal from "./Rehearsal.ts"
 import * as RuleTimeouts from "./RuleTimeouts.ts"
@@ -249,6 +251,13 @@ export const limitsOf = (options: Pick<Options, "perAddress" | "roomsMax" | "scr
 
 const membersOf = ({ dataDir }: Options) => dataDir === undefined ? Layer.empty : MembersFile.layer(dataDir)
 
+/** A node that plays with tabs follows their rules for who may continue. */
+const pairingOf = (options: Options): Layer.Layer<never> =>
+  options.cluster === tabSettings.cluster && options.invitation !== undefined && !byRaft(options) &&
+    options.quorum !== true
+    ? PairFile.layer(options.dataDir)
+    : Layer.empty
+
 /** A server never plays unsaved, and a player's node only if it has not asked otherwise. */
 const diskHealthOf = ({ dataDir, journal }: Options, isServer: boolean): Layer.Layer<never> =>
   dataDir !== undefined && (isServer || journal?.sync === "actions" || journal?.sync === "ack")
@@ -306,7 +315,7 @@ const nodeOf = <A, R>(options: Options, gateways: Layer.Layer<A, never, R>, serv
     Layer.provideMerge(engineOf(options)),
     Layer.provideMerge(NodeTransport.layer(options, servesClients)),
     // Read before the links start, so that a removed node cannot link meanwhile.
-    Layer.provide(membersOf(options)),
+    Layer.provide([membersOf(options), pairingOf(options)]),
     Layer.provide(options.trace === false ? Layer.succeed(MessageTap, null) : Layer.empty),
     Layer.provide(Layer.fresh(TraceKept.tap)),
     Layer.provideMerge(pageOf(options)),
@@ -342,7 +351,7 @@ export const headlessLayer = (options: HeadlessOptions) =>
     Layer.provideMerge(RoomsOverPort.layer),
     Layer.provideMerge(engineOf(options)),
     Layer.provideMerge(NodeTransport.layer(options)),
-    Layer.provide(membersOf(options)),
+    Layer.provide([membersOf(options), pairingOf(options)]),
     Layer.provideMerge(selfOf(options))
   )
 

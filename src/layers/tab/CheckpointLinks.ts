@@ -30,7 +30,7 @@ export class CheckpointLinks extends Context.Tag("hostless/tab/CheckpointLinks")
   readonly channel: Channel<CheckpointPart>
 }>() {}
 
-/** Lets the page's first view from a replica go ahead of the checkpoint. */
+/** Lets the page's first view from another replica go ahead of the checkpoint, unless the tab has none. */
 const firstViewMs = 250
 
 const make = Effect.gen(function*() {
@@ -43,6 +43,7 @@ const make = Effect.gen(function*() {
   const due = Effect.unsafeMakeLatch(false)
   let source: { readonly id: PeerId; readonly parts: Assembler; isAnswered: boolean } | null = null
 
+  let replica: PeerId | null = null
   const subscribers = new Map<PeerId, Subscriber>()
 
   const list = (client: PeerId, isSubscribed: boolean): void => {
@@ -69,6 +70,7 @@ const make = Effect.gen(function*() {
       source.isAnswered = true
       stored.replace(checkpoint)
       company.look(true)
+      tunnels.copied()
     }
   )
 
@@ -78,12 +80,12 @@ const make = Effect.gen(function*() {
     channel.send(source.id, { _tag: "subscribe" })
   }
   const choose = (): void => {
-    const server = role.phase() === "light" ? tunnels.server() : null
+    const server = role.phase() === "light" ? replica : null
     const id = server !== null && links.peer(server) !== undefined ? server : null
     if (id === (source?.id ?? null)) return
     if (source !== null) channel.send(source.id, { _tag: "unsubscribe" })
     source = id === null ? null : { id, parts: new Assembler(), isAnswered: false }
-    if (id !== null) run(Effect.delay(Effect.sync(subscribe), firstViewMs))
+    if (id !== null) run(Effect.delay(Effect.sync(subscribe), stored.position() === null ? 0 : firstViewMs))
   }
   yield* links.watch(inline((change) => {
     if (change._tag === "down") {
@@ -93,7 +95,10 @@ const make = Effect.gen(function*() {
     choose()
   }))
   yield* role.watch(inline(choose))
-  yield* tunnels.watch(inline(choose))
+  yield* tunnels.watch(inline((id) => {
+    replica = id
+    choose()
+  }))
   // After a freeze, only a new checkpoint shows that this tab has missed nothing.
   company.onTick(() => {
     if (source?.isAnswered === true && company.lastSeen.away !== null) subscribe()

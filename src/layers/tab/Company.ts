@@ -1,9 +1,10 @@
 /**
- * Tracks, in either role, which tabs this one has to wait for after it was closed or frozen (see
- * `core/tab/LastSeenPeers`). It stores them, reports them to the page, and puts them on the tab's card.
+ * Tracks, in either role, which tabs this one has to wait for while it has no host: the members of the pair, or in a match
+ * that has none yet those of `core/tab/LastSeenPeers`. It stores them, reports them to the page, and puts them on the tab's card.
  */
 import { Context, Effect, Layer, Schema, type Scope } from "effect"
 import { isRelated } from "../../core/host/RulesId.ts"
+import * as Absent from "../../core/pair/Absent.ts"
 import { UsedEpochs } from "../../core/tab/checkpoints/UsedEpochs.ts"
 import { connectMs } from "../../core/tab/Joining.ts"
 import { LastSeenPeers, type Peer, unknownPeer } from "../../core/tab/LastSeenPeers.ts"
@@ -14,7 +15,8 @@ import { PeerId } from "../../protocol/Ids.ts"
 import type { MatchPosition } from "../../protocol/MatchPosition.ts"
 import { Meeting } from "../../services/network/Meeting.ts"
 import * as Monotonic from "../../services/node/Monotonic.ts"
-import { every, supervised } from "../../services/node/Supervisor.ts"
+import { every, runner, supervised } from "../../services/node/Supervisor.ts"
+import { Pairing } from "../../services/tab/Pairing.ts"
 import { WiderParty } from "../../services/tab/WiderParty.ts"
 import { inline } from "../network/queues/Subscribers.ts"
 import { Directory } from "./Directory.ts"
@@ -33,6 +35,8 @@ const askAfterMs = 4_000
 const noticedMs = 3_000
 /** A light client that has had no host for this long may have been cut off from a match that went on. */
 const cutOffAfterMs = 30_000
+/** A choice lasts until there has been a host for this long, because the tab that is about to host may still need it. */
+const choiceMs = 1_000
 
 type Nodes = ReadonlyMap<PeerId, Peer>
 
@@ -70,7 +74,7 @@ export class Company extends Context.Tag("hostless/tab/Company")<Company, {
 const make = Effect.gen(function*() {
   const [setup, directory, links, party] = yield* Effect.all([TabSetup, Directory, TabLinks, WiderParty])
   const [stored, { nameOf }, clock] = yield* Effect.all([StoredCheckpoint, PartyLinks, Effect.clock])
-  const { game, replicas = usualReplicas, store } = setup
+  const { replicas = usualReplicas, store } = setup
   const heard = yield* HeardReplicas
   const epochs = new UsedEpochs()
   const { crowd } = (yield* Meeting).presence
@@ -91,6 +95,11 @@ const make = Effect.gen(function*() {
   const lastSeen = new LastSeenPeers(self, present ?? [], nowMs())
   const last = { record: String(present), wait: "" }
   const listeners: Array<() => void> = []
+  const [pairing, run] = yield* Effect.all([Pairing, runner<never>("company")])
+  const hasPair = (): boolean => pairing?.membership != null
+  let members: ReadonlyArray<PeerId> = present ?? []
+  /** When the player had last chosen to continue, and there was still no host. */
+  let chosenAtMs: number | null = null
   let engine: EngineView | null = null
   let hostlessSinceMs: number | null = monotonicMs()
 
@@ -100,7 +109,19 @@ const make = Effect.gen(function*() {
     ).map(({ card }) => card)
   const peersOf = (nodes = engine?.nodes() ?? null): Nodes => lastSeen.peersOf(cards(), nodes, nowMs())
   const mayReturn = (id: PeerId): boolean => id === unknownPeer || party.admits(id)
-  const absentOf = (peers: Nodes): ReadonlyArray<PeerId> => lastSeen.absent(peers).filter(mayReturn)
+  const hostlessMs = (): number => monotonicMs() - (hostlessSinceMs ?? Infinity)
+  /** Shutting out all other members is the moderator's choice. */
+  const isChosen = (): boolean =>
+    chosenAtMs !== null || cards().some(({ hasChosen }) => hasChosen) ||
+    (members.length > 0 && !members.some(mayReturn))
+  const missingOf = (peers: Nodes): ReadonlyArray<PeerId> =>
+    !hasPair()
+      ? lastSeen.missing(peers)
+      : hostlessSinceMs === null || pairing!.mayHost() || isChosen()
+      ? []
+      : Absent.absentOf(self, members, peers, hostlessMs())
+  const absentOf = (peers: Nodes): ReadonlyArray<PeerId> =>
+    (hasPair() ? missingOf(peers) : isChosen() ? [] : lastSeen.absent(peers)).filter(mayReturn)
   const isConnecting = (): boolean =>
     lastSeen.away !== null && nowMs() - lastSeen.backAtMs < connectMs && setup.isConnecting?.() === true
     && (engine !== null || links.peers().length === 0)
@@ -110,11 +131,13 @@ const make = Effect.gen(function*() {
   const canContinue = (): boolean => setup.isFounder || ownPosition() !== null
 
   const report = (absent: ReadonlyArray<PeerId>, hasHost: boolean): void => {
-    const isAsking = absent.length > 0 && !hasHost && nowMs() - lastSeen.backAtMs >= askAfterMs && !isConnecting()
+    const isWaiting = hasPair() && lastSeen.away === null && absent.length > 0 && hostlessMs() >= noticedMs
+    const waitedMs = Math.min(nowMs() - lastSeen.backAtMs, hasPair() ? hostlessMs() - crowd.spreadMs : Infinity)
+    const isAsking = absent.length > 0 && !hasHost && waitedMs >= askAfterMs && !isConnecting()
     const isBehind = !hasHost || (engine !== null && lastSeen.frozenForMs >= noticedMs)
     const wait = {
       absent: isAsking && canContinue() ? absent.map(nameOf) : null,
-      isReconnecting: (lastSeen.away === "frozen" && isBehind) || engine?.isCutOff() === true,
+      isReconnecting: isWaiting || (lastSeen.away === "frozen" && isBehind) || engine?.isCutOff() === true,
       isWeak: engine?.isWeak() === true
     }
     const text = JSON.stringify(wait)
@@ -124,13 +147,26 @@ const make = Effect.gen(function*() {
   }
   const publish = (peers: Nodes, hasHost: boolean): void => {
     const position = hasHost ? null : ownPosition()
-    const awaits = position === null ? [] : lastSeen.missing(peers).filter(mayReturn).sort().slice(0, awaitsMax)
+    const awaits = position === null
+      ? []
+      : missingOf(peers).filter((id) => id !== unknownPeer && mayReturn(id)).sort().slice(0, awaitsMax)
     directory.set({
       position: position ?? undefined,
       usedEpoch: epochs.beyond(position),
       awaits: awaits.length > 0 ? awaits : undefined,
-      isReady: (position !== null && awaits.length === 0) || undefined
+      isReady: (!hasPair() && position !== null && missingOf(peers).filter(mayReturn).length === 0) || undefined,
+      hasChosen: chosenAtMs !== null || undefined
     })
+  }
+  /** A light client is no member, and learns who is from a replica's card. */
+  const learnPair = (): void => {
+    const host = directory.host()
+    const followers = cards().filter((card) => card.host === host && card.pair !== undefined)
+    const named = (followers.find(({ id }) => id === host) ?? followers[0])?.pair
+    members = named ?? members
+    if (named === undefined || pairing === null || hasPair()) return
+    pairing.membership = { _tag: "out" }
+    run(pairing.save(pairing.membership))
   }
   const look = (hasPlayed = false): void => {
     lastSeen.look(nowMs())
@@ -138,11 +174,12 @@ const make = Effect.gen(function*() {
     const hasHost = engine?.hasHost() ?? directory.host() !== null
     hostlessSinceMs = hasHost ? null : hostlessSinceMs ?? monotonicMs()
     // A crowd takes turns to bid, to call the roll and to dial.
-    const hostlessMs = monotonicMs() - (hostlessSinceMs ?? Infinity) - 3 * crowd.spreadMs
-    if (engine === null && hostlessMs >= cutOffAfterMs) lastSeen.cutOff()
+    if (engine === null && hostlessMs() - 3 * crowd.spreadMs >= cutOffAfterMs) lastSeen.cutOff()
     if (hasPlayed && hasHost) lastSeen.played(peers, nowMs())
-    if (setup.takeChoice?.() === true) lastSeen.dismiss()
-    const record = lastSeen.record(peers)
+    if ((setup.takeChoice?.() === true || chosenAtMs !== null) && !hasHost) chosenAtMs = monotonicMs()
+    if (monotonicMs() - (chosenAtMs ?? Infinity) >= choiceMs) chosenAtMs = null
+    if (engine === null && hasHost) learnPair()
+    const record = hasPair() ? members : lastSeen.record(peers)
     if (String(record) !== last.record) {
       last.record = String(record)
       values.write(keys.present, record)
@@ -160,7 +197,17 @@ const make = Effect.gen(function*() {
 
   yield* links.watch(inline(() => values.write(keys.linked, links.peers().length > 0 ? "last" : "earlier")))
   // A committed game waits for its majority instead.
-  if (game.ordering !== "committed") {
+  if (pairing !== null) {
+    if (setup.locks !== undefined) {
+      yield* setup.locks.hold(self)
+      pairing.death = setup.locks.death
+    }
+    pairing.isChosen = isChosen
+    pairing.isExcluded = (id) => !party.admits(id)
+    pairing.onMembers = (pair) => {
+      members = pair
+      directory.set({ pair })
+    }
     look()
     listeners.push(look)
     yield* directory.watch(look)
@@ -176,7 +223,7 @@ const make = Effect.gen(function*() {
     cards,
     absent: (nodes) => {
       lastSeen.look(nowMs())
-      return lastSeen.away === null ? [] : absentOf(peersOf(nodes))
+      return lastSeen.away === null && !hasPair() ? [] : absentOf(peersOf(nodes))
     },
     isConnecting,
     hostlessSinceMs: () => hostlessSinceMs,

@@ -11,6 +11,7 @@ import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { idleMs, paced } from "../../services/node/Activity.ts"
 import { supervised } from "../../services/node/Supervisor.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
+import { Pairing } from "../../services/tab/Pairing.ts"
 import { TabPresence } from "../../services/tab/TabPresence.ts"
 
 /** A phone gives a hidden page only a moment before it suspends it. */
@@ -27,6 +28,7 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
   const presence = yield* TabPresence
   const { peerId: self } = yield* NodeIdentity
   const links = yield* PeerLinks
+  const pairing = yield* Pairing
   const own = rulesOf(yield* CurrentGame)
   let hosting: { readonly epoch: number; readonly sinceMs: number } | null = null
 
@@ -58,7 +60,7 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
       tab: presence(),
       isOverloaded: tooSlow.includes(self) || areNarrow(health.values(), 2)
     }
-    const successor = successorOf(host, followers, isStandIn)
+    const successor = successorOf(host, followers, isStandIn, pairing?.partner)
     if (successor !== null && (yield* server.handOver(successor))) {
       yield* Effect.sleep(offerAgainMs)
     }

@@ -30,6 +30,7 @@ import * as MessageQueuesBounded from "../network/queues/MessageQueuesBounded.ts
 import { inline } from "../network/queues/Subscribers.ts"
 import * as JournalOver from "../storage/journal/JournalOver.ts"
 import { TickDeferral } from "../storage/journal/TickDeferral.ts"
+import * as BlockedPage from "./BlockedPage.ts"
 import * as CheckpointSender from "./CheckpointSender.ts"
 import * as CoordinatorDriver from "./CoordinatorDriver.ts"
 import { Directory } from "./Directory.ts"
@@ -212,6 +213,7 @@ export const layer = (engine: TabEngine): ReplicaLayer => ({ listenMs }) =>
       Layer.succeed(NodeIdentity, { ...identity }),
       Layer.effect(OuterMembers, ClusterMembers),
       activityLayer,
+      BlockedPage.layer,
       returning.before,
       ticks.before
     )

@@ -125,7 +125,6 @@ export const make = Effect.gen(function*() {
       Layer.succeed(HeldBack, isHeldBack),
       Layer.succeed(Awaited, company.absent),
       Layer.succeed(LightClients, {
-        hadLightClients: company.hadLightClients,
         lightClientsAt: (id) =>
           (id === directory.own().id ? directory.own() : directory.others().get(id)?.card)?.heirs ?? 0,
         unseenEpoch: () => epochFloor(isPromoted)

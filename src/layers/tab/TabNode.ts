@@ -20,6 +20,7 @@ import * as Monotonic from "../../services/node/Monotonic.ts"
 import { labelled } from "../../services/node/NodeLabels.ts"
 import { Supervisor } from "../../services/node/Supervisor.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
+import { Pairing } from "../../services/tab/Pairing.ts"
 import type { Needs } from "../network/discovery/DiscoveryCore.ts"
 import { ServedRules } from "../network/discovery/ServedRules.ts"
 import { Overlay } from "../network/links/Overlay.ts"
@@ -28,6 +29,7 @@ import { type EngineCode, EngineRuns } from "./EngineRuns.ts"
 import { HeardReplicas } from "./HeardReplicas.ts"
 import { put, type Store } from "./Store.ts"
 import * as StoredIdentity from "./StoredIdentity.ts"
+import * as StoredPair from "./StoredPair.ts"
 import { Switchboard } from "./Switchboard.ts"
 import { TabDiscovery } from "./TabDiscovery.ts"
 import { TabLinks } from "./TabLinks.ts"
@@ -117,6 +119,7 @@ export const layer = <E>({ load, transport, ...setup }: Options<E>) =>
       Layer.succeed(TabRole, runs.service),
       Layer.succeed(TabSetup, setup),
       membersIn(store),
+      Layer.succeed(Pairing, isCommitted ? null : yield* StoredPair.make(store)),
       Layer.fresh(Supervisor.layer)
     )
     return Layer.scopedDiscard(Effect.zipRight(runs.run, discovery.run)).pipe(

@@ -6,6 +6,7 @@ import type { AnyGame } from "../../games/Game.ts"
 import type { Invitation } from "../../protocol/Invitation.ts"
 import type { Visitor } from "../../protocol/Party.ts"
 import type { Timeouts } from "../../services/node/ClusterConfig.ts"
+import type { NodeLocks } from "../../services/tab/Pairing.ts"
 import type { Store } from "./Store.ts"
 
 interface WaitHooks {
@@ -40,6 +41,8 @@ export interface Setup extends WaitHooks {
   readonly onMove?: ((invitation: Invitation) => void) | undefined
   /** Belongs to this node alone. */
   readonly store: Store
+  /** Browsers offer locks only over HTTPS and on localhost. */
+  readonly locks?: NodeLocks | undefined
   /** What the page has been told. `learn` changes it. */
   readonly facts: () => Facts
   readonly learn: (news: Partial<Facts>) => void

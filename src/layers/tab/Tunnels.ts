@@ -18,8 +18,10 @@ export class Tunnels extends Context.Tag("hostless/tab/Tunnels")<Tunnels, {
   readonly attach: (port: MessagePort) => void
   /** The replica that serves the page, which may be this tab. */
   readonly server: () => PeerId | null
-  /** Reports `server` at once, and then every change. */
+  /** Reports the replica that serves the page or is about to, at once and after every change. */
   readonly watch: Watch<PeerId | null>
+  /** This tab has received a checkpoint. */
+  readonly copied: () => void
   /** Before a demotion: moves all pages and bots to other replicas. It gives up after a few seconds. */
   readonly vacate: Effect.Effect<void>
   /** Before the tab stops: sends the light clients to other replicas. */

@@ -20,6 +20,8 @@ export interface MeetingListener {
   readonly frame?: (from: string, url: string, bytes: Uint8Array) => void
   /** The relay at `url` has started or resumed carrying frames. */
   readonly framesReady?: (url: string) => void
+  /** This node's last words have changed. */
+  readonly lastWords?: () => void
 }
 
 /** Carries frames through those relays that are `hostless meet`. They may be lost, and the caller encrypts them. */
@@ -67,6 +69,8 @@ export interface MeetingService {
   readonly isNeighbour: (endpoint: string) => boolean
   readonly relays: () => ReadonlyArray<RelayStatus>
   readonly frames?: MeetingFrames
+  /** What a tab adds to its goodbye when it closes: the id of its pair, or nothing. */
+  readonly lastWords?: { readonly own: () => Uint8Array; readonly heard: (words: Uint8Array) => void }
   /** Call when the network may have changed. Connections to relays that no longer answer are replaced. */
   readonly check: () => void
   /** Null until the driver has reported its STUN and TURN servers. */

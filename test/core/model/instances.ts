@@ -12,6 +12,7 @@ export const rivals: Bounds = { ...founding, OPERATOR: 1 }
 export const fiveFounders: Bounds = { ...founding, NODES: 5, EPOCHS: 2, FAULTS: 2 }
 export const updates: Bounds = { ...small, model: "updates", EPOCHS: 3, MOVES: 1 }
 export const longerUpdates: Bounds = { ...updates, EPOCHS: 4, MOVES: 2 }
+export const pairs: Bounds = { ...small, model: "pair", EPOCHS: 2, FAULTS: 1 }
 
 export interface Rule {
   /** The assertion that fails without the rule. */
@@ -52,5 +53,8 @@ export const rules: Readonly<Record<string, Rule>> = {
   RECORD_WITH_MOVE: rule("lostEvent", "a state record with every move", updates),
   OWN_RULES_ONLY: rule("foreignEvent", "applying events only with their own rules", updates),
   RULES_IN_FORCE: rule("canaryDecides", "keeping the rules in force", updates),
-  UNDO_ON_REQUEST: rule("lostEvent", "the operator's request for an undo", updates)
+  UNDO_ON_REQUEST: rule("lostEvent", "the operator's request for an undo", updates),
+  WAITS_FOR_GRANT: rule("twoHosts", "a member's wait for the grant", pairs),
+  GRANTS_ONCE: rule("twoHosts", "the witness granting only once", pairs),
+  PARTNER_HOLDS: rule("lostEvent", "the host's wait for its partner", pairs)
 }

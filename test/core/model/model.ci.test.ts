@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs"
 import { assert, test } from "vitest"
 import { all as mutants } from "../../mutation/all.ts"
-import { founding, rules, small, updates } from "./instances.ts"
+import { founding, pairs, rules, small, updates } from "./instances.ts"
 import { check, isMissing } from "./spin.ts"
 
 test.skipIf(isMissing)("with three nodes, there is one host and nothing acknowledged is lost", async () => {
@@ -23,8 +23,15 @@ test.skipIf(isMissing)("three servers lose no move to a deploy", async () => {
   assert.isAbove(states, 1_000, "the model has stopped taking steps")
 })
 
+test.skipIf(isMissing)("three tabs have one sole member at most, and lose nothing that was shown", async () => {
+  const { states, trail, violated } = await check(pairs)
+  assert.isNull(violated, trail)
+  assert.isAbove(states, 1_000, "the model has stopped taking steps")
+})
+
 test("every rule of the model has a mutant in the code, and a row in the docs", () => {
-  const named = ["majority", "founding", "updates"].map((model) => readFileSync(`model/${model}.pml`, "utf8")).join()
+  const named = ["majority", "founding", "updates", "pair"].map((model) => readFileSync(`model/${model}.pml`, "utf8"))
+    .join()
     .matchAll(
       /rule\(([A-Z_]+)\)/g
     )

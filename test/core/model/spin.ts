@@ -10,7 +10,7 @@ export type Bounds = Readonly<
   & Partial<Record<"POWER_CUTS" | "SERVERS" | "OPERATOR", 1>>
   & {
     /** The default is `majority`. */
-    model?: "founding" | "updates"
+    model?: "founding" | "pair" | "updates"
   }
 >
 
@@ -43,7 +43,7 @@ export const check = async (
     const states = Number(/([\d.e+]+) states, stored/.exec(report)?.[1])
     const violated = /assertion violated +!\((\w+)\)/.exec(report)?.[1] ?? null
     if (violated !== null) {
-      const steps = (await run("spin", ...macros, "-t", "-T", "-B", file)).match(/^(?:epoch|group) .*/gm) ?? []
+      const steps = (await run("spin", ...macros, "-t", "-T", "-B", file)).match(/^(?:epoch|group|pair) .*/gm) ?? []
       return { violated, states, trail: steps.join("\n") }
     }
     if (!/errors: 0\b/.test(report) || /not completed|too small|out of memory/i.test(report)) {

@@ -1,42 +1,47 @@
-/** WebRTC runs on the page's thread, so a long task there cuts off a node whose Worker keeps running. */
+/** One tab is out of touch for a while, in a browser of its own, and no view that anybody was shown is undone. */
 import { strict as assert } from "node:assert"
+import { setTimeout } from "node:timers/promises"
 import { describe, test } from "vitest"
 import { findChromium } from "./chromium.ts"
-import { buildLedger, checkHistory, hostOf, type Player, playing, startPlayers, until } from "./ledger.ts"
+import { buildLedger, checkHistory, hostOf, type Player, playing, startPlayers } from "./ledger.ts"
 import { serveStatic, startRelay } from "./tabs.ts"
 
-/** The player's later views. The first of them carries the earlier absences, which `checkHistory` counts. */
-const since = (player: Player, atMs: number): Player => {
-  const from = player.seen.findIndex((view) => view.atMs > atMs)
-  assert.notEqual(from, -1)
-  const absences = player.seen.slice(0, from + 1).reduce((sum, view) => sum + view.absences, 0)
-  return { ...player, seen: [{ ...player.seen[from]!, absences }, ...player.seen.slice(from + 1)] }
+const outageMs = 12_000
+
+const mishaps = {
+  blocked: ({ tab }: Player) => tab.page.evaluate(`for (const endMs = Date.now() + ${outageMs}; Date.now() < endMs;);`),
+  frozen: async ({ tab }: Player) => {
+    const renderer = await tab.pid()
+    process.kill(renderer, "SIGSTOP")
+    await setTimeout(outageMs)
+    process.kill(renderer, "SIGCONT")
+  }
 }
 
 describe.skipIf(findChromium() === null)("two browsers (skipped without Chromium)", () => {
-  test.each(["host", "guest"])("reunite after the %s's page was blocked, and report the undone play", async (role) => {
+  test.each([2, 3, 8])("lose nothing of %i tabs' play when one is blocked or frozen", async (count) => {
     const site = await buildLedger((await startRelay()).url)
-    const [here, there] = [await startPlayers(), await startPlayers()]
-    const founder = await here(await serveStatic(site))
-    await playing([founder])
-    const players = [founder, await there(founder.tab.page.url())]
+    const browsers = [await startPlayers(), await startPlayers()]
+    const players = [await browsers[0]!(await serveStatic(site), { viewsPerLog: 5 })]
     await playing(players)
-    const warned = new Set<Player>()
-    for (const one of players) {
-      await one.tab.page.exposeFunction("warn", () => void warned.add(one))
-      await one.tab.page.evaluate("void room.onRollback(({ cause }) => cause === 'split' && warn())")
+    while (players.length < count) {
+      players.push(await browsers[players.length % 2]!(players[0]!.tab.page.url(), { viewsPerLog: 5 }))
+      await playing(players)
     }
-    const host = await hostOf(players)
-    const blocked = players.find((one) => (one === host) === (role === "host"))!
-
-    const blockedAtMs = Date.now()
-    await blocked.tab.page.evaluate("for (const endMs = Date.now() + 12_000; Date.now() < endMs;);")
-    await until("a rollback to be reported", () => warned.size > 0)
-    await playing(players)
-    const reunitedAtMs = Date.now()
-    await playing(players)
-
-    assert.equal(warned.size, 1, "both sides lost their play")
-    checkHistory(players.map((one) => since(one, warned.has(one) ? reunitedAtMs : blockedAtMs)))
+    let rollbacks = 0
+    for (const { tab } of players) {
+      await tab.page.exposeFunction("warn", () => void rollbacks++)
+      await tab.page.evaluate("void room.onRollback(() => warn())")
+    }
+    for (const mishap of Object.values(mishaps)) {
+      for (const isHost of [true, false]) {
+        const host = await hostOf(players)
+        await mishap(players.find((one) => (one === host) === isHost)!)
+        await playing(players)
+        await playing(players)
+        checkHistory(players)
+      }
+    }
+    assert.equal(rollbacks, 0)
   })
 })

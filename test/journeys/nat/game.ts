@@ -24,8 +24,8 @@ const credentials = () => {
   return { username, password: createHmac("sha1", secret).update(username).digest("base64"), ttl, uris: turnUrls }
 }
 
-/** Builds the site, starts its servers, and returns its URL. */
-export const publish = async (
+/** Builds the site, starts its servers but for the web server, and returns its folder. */
+export const prepare = async (
   internet: Internet,
   services: ReadonlyArray<Service>,
   settings: object = {}
@@ -40,6 +40,16 @@ export const publish = async (
     ...(services.includes("turn") && { turnCredentials: "turn.json" }),
     ...settings
   })
+  return site
+}
+
+/** Also serves the site, and returns its URL. */
+export const publish = async (
+  internet: Internet,
+  services: ReadonlyArray<Service>,
+  settings: object = {}
+): Promise<string> => {
+  const site = await prepare(internet, services, settings)
   return (await (services.includes("meet") ? startMeet : startStatic)(internet, site)).url
 }
 

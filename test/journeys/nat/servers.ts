@@ -45,7 +45,7 @@ const served = async (run: Run): Promise<Server> => ({ url: await run.firstLine(
 
 /** Starts `hostless meet`. Given a site's folder, it serves the page as well. */
 export const startMeet = ({ core }: Internet, ...args: ReadonlyArray<string>): Promise<Server> =>
-  served(core.hostless(["meet", ...args, "--ip", address, "--port", "0"]))
+  served(core.hostless(["meet", ...args, "--ip", address, ...args.includes("--port") ? [] : ["--port", "0"]]))
 
 const script = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
 

@@ -169,12 +169,13 @@ describe.each([Gather, Raftian])("a tab that plays $name", (game) => {
 })
 
 it(
-  "a returning tab does not continue alone while it is connecting to the others, but not for ever",
+  "a returning tab whose match has no pair does not continue alone while it is connecting, but not for ever",
   run((lan) =>
     Effect.gen(function*() {
       const founder = yield* openTab(lan, Gather, { isFounder: true })
       const guest = yield* openTab(lan, Gather)
       for (const { close } of [founder, guest]) yield* Effect.zipRight(close, Effect.sleep(2_000))
+      yield* guest.store.write([Store.removeAll("pair"), Store.put("present", [])], true)
       const again = yield* openTab(lan, Gather, { store: guest.store, isConnecting: () => true })
       yield* Effect.sleep(connectMs - 1_000)
       assert.equal(again.standing().role, "electing")

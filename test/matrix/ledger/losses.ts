@@ -74,6 +74,10 @@ const hasLostMajority = (moments: ReadonlyArray<Moment>): boolean => {
   })
 }
 
+/** Between tabs: whether every browser that may have held a move has been wiped. No story lets a player continue alone. */
+const hasLostCopies = (moments: ReadonlyArray<Moment>): boolean =>
+  moments[0]!.up.every((node) => moments.some(({ entry }) => entry.type === "wipe" && entry.node === node))
+
 /** Whether faults right after a move have reached all of its copies. */
 const wasTooRecent = (mode: Mode, recent: ReadonlyArray<Moment>): boolean => {
   const { up } = recent[0]!
@@ -100,6 +104,7 @@ export const mayLose = (mode: Mode, history: History, confirmed: Entry, missed: 
   const recent = all.slice(history.indexOf(startOf(history, confirmed))).filter(({ entry }) =>
     entry.atMs <= confirmed.atMs + recentMs
   )
+  if (mode.engine === "tabs" && !mode.hasMajority) return hasLostCopies(moments)
   if (wasTooRecent(mode, recent)) return true
   return mode.hasMajority
     ? mode.storage === "disks" && hasLostMajority(moments)

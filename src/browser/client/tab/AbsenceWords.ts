@@ -1,4 +1,4 @@
-/** The question to a player who has returned before the others, in the browser's language. */
+/** The question to a player whose tab cannot continue by itself, in the browser's language. */
 import { inLanguage } from "../../../core/data/text/Language.ts"
 import type { Absence } from "./TabStatus.ts"
 
@@ -6,8 +6,9 @@ const english = {
   locale: "en-GB",
   somebody: "another player",
   title: (names: string) => `Waiting for ${names}`,
-  because: "The game went on after you left. It resumes as soon as the player who left last opens the link again.",
-  warning: "You can continue from where you left instead. If the others return, either their play or yours is undone.",
+  because: "They may have moves that you have not seen. The game resumes as soon as you are connected again.",
+  warning:
+    "If you continue without them, the latest moves may be lost. If they play on too, either their play or yours is undone later.",
   continue: "Continue without them"
 }
 
@@ -15,10 +16,9 @@ const german: typeof english = {
   locale: "de-DE",
   somebody: "eine weitere Person",
   title: (names) => `Warten auf ${names}`,
-  because:
-    "Das Spiel lief ohne dich weiter. Es wird fortgesetzt, sobald die Person, die zuletzt gegangen ist, den Link öffnet.",
+  because: "Dort gibt es vielleicht Züge, die dir fehlen. Das Spiel geht weiter, sobald ihr wieder verbunden seid.",
   warning:
-    "Du kannst auch mit deinem Spielstand weitermachen. Kommen die anderen zurück, gehen ihre Züge oder deine verloren.",
+    "Wenn du ohne sie weiterspielst, können die letzten Züge verloren gehen. Spielen auch sie weiter, gehen später ihre Züge oder deine verloren.",
   continue: "Ohne sie weiterspielen"
 }
 
@@ -26,8 +26,9 @@ const spanish: typeof english = {
   locale: "es-ES",
   somebody: "otro jugador",
   title: (names) => `Esperando a ${names}`,
-  because: "La partida siguió sin ti. Se reanudará cuando la última persona en salir vuelva a abrir el enlace.",
-  warning: "También puedes continuar donde lo dejaste. Si los demás vuelven, se desharán sus jugadas o las tuyas.",
+  because: "Puede que tengan jugadas que no has visto. La partida se reanudará en cuanto volváis a conectaros.",
+  warning:
+    "Si continúas sin ellos, las últimas jugadas pueden perderse. Si ellos también siguen jugando, después se desharán sus jugadas o las tuyas.",
   continue: "Continuar sin ellos"
 }
 

@@ -112,7 +112,7 @@ export class Progress {
       migrationFailure: facts.migrationFailure,
       isReconnecting,
       ...(facts.isWeak === true && { isWeak: true }),
-      ...(stage === "playing" && this.isCutOff(facts) && { isCutOff: true }),
+      ...(this.hasPlayed && this.isCutOff(facts) && { isCutOff: true }),
       ...(this.isSecond && { isSecondTab: true }),
       failure: null,
       isSaved: run.isSaved && this.page.durable.isSaved,
@@ -139,7 +139,7 @@ export class Progress {
    * is offline. A link that is up but delivers nothing shows only in the silence of the meeting servers.
    */
   private isCutOff({ diagnoses, party, role, routes }: Facts): boolean {
-    // A light client does not play on alone, so it has no moves to lose.
+    // A light client reports that it is reconnecting.
     if (role === "light") return false
     const relays = routes?.relays ?? []
     const isSilent = relays.some((one) => one.isSilent) &&

@@ -3,7 +3,7 @@ import type { Explanation } from "../../../core/diagnosis/Explain.ts"
 import type { Majority, Stage } from "../../../core/tab/Joining.ts"
 import type { RoutesStatus } from "../../../protocol/Routes.ts"
 
-/** A returning tab is waiting for players who were still there when it left, and who may have played on. */
+/** The tab is waiting for players who may hold moves that it lacks, or may have played on. */
 export interface Absence {
   /** Their names. A name is null if this tab never knew it. */
   readonly names: ReadonlyArray<string | null>
@@ -54,7 +54,7 @@ export interface TabStatus {
   readonly isReconnecting?: boolean
   /** Apps read it from `connection.isWeak`. @internal */
   readonly isWeak?: true
-  /** Set while the tab plays on without reaching the meeting server or any of its other players. Its play may be undone. */
+  /** Set while the tab reaches neither the meeting server nor any of its other players. */
   readonly isCutOff?: true
   /** Set if this tab is another player because the game was already open in this browser, until that other tab closes. */
   readonly isSecondTab?: true

@@ -20,8 +20,7 @@ export const english = {
   notSaved:
     "This browser cannot save the game. If you close or reload the page, you may lose your seat and your latest moves.",
   reconnecting: "Reconnecting…",
-  cutOff:
-    "You cannot reach the other players. Check your internet connection. If they play on, your moves may be undone.",
+  cutOff: "You cannot reach the other players. Check your internet connection. Your moves wait until you are back.",
   secondTab:
     "This game was already open in another tab, so you are a new player here. To keep your seat, close this tab and use the other one.",
   removed: "The moderator removed you from this room.",

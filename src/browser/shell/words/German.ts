@@ -24,7 +24,7 @@ export const german: Words = {
     "Dieser Browser kann das Spiel nicht speichern. Wenn du die Seite schließt oder neu lädst, können dein Platz und deine letzten Züge verloren gehen.",
   reconnecting: "Verbindung wird wiederhergestellt…",
   cutOff:
-    "Du erreichst die anderen nicht. Prüfe deine Internetverbindung. Wenn sie weiterspielen, werden deine Züge vielleicht rückgängig gemacht.",
+    "Du erreichst die anderen nicht. Prüfe deine Internetverbindung. Deine Züge warten, bis du wieder verbunden bist.",
   secondTab:
     "Das Spiel war schon in einem anderen Tab offen, deshalb bist du hier neu dabei. Um deinen Platz zu behalten, schließe diesen Tab und nutze den anderen.",
   removed: "Die Spielleitung hat dich aus diesem Raum entfernt.",

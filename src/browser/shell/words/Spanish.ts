@@ -24,7 +24,7 @@ export const spanish: Words = {
     "Este navegador no puede guardar la partida. Si cierras o recargas la página, puedes perder tu sitio y tus últimas jugadas.",
   reconnecting: "Reconectando…",
   cutOff:
-    "No puedes comunicarte con los demás. Comprueba tu conexión a internet. Si siguen jugando, tus jugadas podrían deshacerse.",
+    "No puedes comunicarte con los demás. Comprueba tu conexión a internet. Tus jugadas esperarán hasta que vuelvas.",
   secondTab:
     "El juego ya estaba abierto en otra pestaña, así que aquí eres un jugador nuevo. Para conservar tu puesto, cierra esta pestaña y usa la otra.",
   removed: "El moderador te ha expulsado de esta sala.",

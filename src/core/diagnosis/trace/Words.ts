@@ -65,6 +65,7 @@ const kinds = new Map(Object.entries<Kind>({
   raft: "election",
   group: "election",
   leadership: "election",
+  pair: "election",
   input: "input"
 }))
 

@@ -29,7 +29,7 @@ export const elect = (draft: Draft, candidates: Iterable<PeerId> = livePeers(dra
   if (draft.isHeldBack) return holdBack(draft)
   const higher = [...candidates].filter((id) => id > draft.state.self)
   const isOverdue = (draft.state.deferrals ?? 0) >= deferralsMax
-  if (higher.length === 0 || isOverdue) return claim(draft, draft.state.lossCause)
+  if (higher.length === 0 || isOverdue || draft.moment.isEntitled === true) return claim(draft, draft.state.lossCause)
   withdraw(draft)
   for (const id of higher) draft.send(id, { _tag: "election", epoch: draft.state.highest })
   draft.enter({ _tag: "electing" }, draft.timeoutMs("okMs", higher))

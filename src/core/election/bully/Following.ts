@@ -38,7 +38,7 @@ export const lose = (draft: Draft, cause: ReignCause): void => {
   const { accepted, options, pending, self } = draft.state
   if (pending !== null) follow(draft, pending.reign, pending)
   else if (options.textbook === true) elect(draft, new Set(livePeers(draft.state)).add(accepted?.host ?? self))
-  else if (livePeers(draft.state).some((id) => id > self)) {
+  else if (draft.moment.isEntitled !== true && livePeers(draft.state).some((id) => id > self)) {
     draft.enter({ _tag: "awaiting" }, draft.timeoutMs("headStartMs"))
   } else elect(draft)
 }

@@ -166,6 +166,10 @@ export type Input =
   | { readonly _tag: "caught-up" }
   /** The host wants this peer to take over, and has ordered no events beyond the cuts. */
   | { readonly _tag: "hand-over"; readonly to: PeerId; readonly cuts: ReadonlyArray<Cut> }
+  /** This node has become its pair's only member, so no other can host. */
+  | { readonly _tag: "entitled"; readonly formerPartner: PeerId | null }
+  /** This host has lost the right to show anything. */
+  | { readonly _tag: "resign" }
   /** This node has everything up to the cuts of the handover that it was offered. */
   | { readonly _tag: "take-over"; readonly over: ReignRef }
 
@@ -177,8 +181,6 @@ export interface Moment {
   readonly weight: Pick<Weight, "seated" | "seq"> & { readonly outranksUpTo?: number }
   /** How many light clients a node serves. They count when a split heals. */
   readonly lightClientsAt?: (node: PeerId) => number
-  /** Whether any tab of this match has been a light client. */
-  readonly hadLightClients?: () => boolean
   /** The highest epoch that others may have used while this node was a light client. */
   readonly unseenEpoch?: () => number
   /** How long a peer has been silent, in milliseconds. */
@@ -198,6 +200,11 @@ export interface Moment {
    * @default false
    */
   readonly isHeldBack?: boolean
+  /**
+   * Whether all other nodes are held back, so that this one need not wait for a higher one.
+   * @default false
+   */
+  readonly isEntitled?: boolean
   /** Overloaded nodes, possibly including this one. */
   readonly tooSlow: ReadonlyArray<PeerId>
   /** Nodes that have been healthy for a long time. */

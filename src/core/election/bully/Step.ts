@@ -12,7 +12,7 @@ import { armPreemption, requestPreemption, resendCoordinator, sendCoordinator } 
 import { onMessage } from "./Messages.ts"
 import type { Input, Moment, Output, State, TimerName } from "./State.ts"
 import { isLive, livePeers, reigns } from "./State.ts"
-import { onStalled, settleVerification, verified } from "./Verification.ts"
+import { onStalled, settleVerification, stepDown, verified } from "./Verification.ts"
 
 export const step = (
   state: State,
@@ -64,6 +64,13 @@ const onInput = (draft: Draft, input: Input): void => {
         draft.send(input.to, { _tag: "hand-over", reign: Reigns.ref(state.accepted), to: input.to, cuts: input.cuts })
       }
       return
+    case "entitled":
+      if (state.phase._tag !== "following") return reigns(state) ? undefined : elect(draft)
+      // That host can show nothing more.
+      if (state.accepted?.host === input.formerPartner) claim(draft, "silence", [Reigns.ref(state.accepted)])
+      return
+    case "resign":
+      return state.phase._tag === "hosting" ? stepDown(draft) : undefined
     case "take-over":
       if (Reigns.equals(state.accepted, input.over) && state.phase._tag === "following") {
         claim(draft, "handover", [Reigns.ref(input.over)])

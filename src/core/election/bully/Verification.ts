@@ -13,8 +13,6 @@ export const onStalled = (draft: Draft): void => {
   if (phase._tag === "claiming") return wait(draft)
   if (phase._tag !== "hosting" && !offered) return
   const live = livePeers(draft.state)
-  // The light clients of an only replica may have continued without it.
-  if (live.length === 0 && draft.isHeldBack && draft.moment.hadLightClients?.()) return stepDown(draft)
   if (live.length === 0) return
   draft.set({ nonce: draft.state.nonce + 1 })
   draft.enter(
@@ -48,7 +46,7 @@ export const settleVerification = (draft: Draft, offered: boolean): void => {
 }
 
 /** A peer that has gone may have played on during the stall. A peer that was awake knows better, and can take over. */
-const stepDown = (draft: Draft): void => {
+export const stepDown = (draft: Draft): void => {
   for (const id of livePeers(draft.state)) draft.send(id, { _tag: "withdrawn", reign: ref(draft.state.accepted!) })
   holdBack(draft)
 }

@@ -4,6 +4,7 @@
  */
 import type { FromServer, ToServer } from "../../../protocol/MeetFrames.ts"
 import type { FrameQuota } from "../../../protocol/Routes.ts"
+import type { Witness } from "../../pair/Witness.ts"
 import { SourceBuckets } from "../admission/SourceBuckets.ts"
 import { TokenBucket } from "../admission/TokenBucket.ts"
 import { HourlyQuota, SharedQuota } from "./HourlyQuota.ts"
@@ -63,9 +64,10 @@ export class FrameRelay {
   private readonly serverQuota: SharedQuota
   private readonly rates = new SourceBuckets(addressFramesPerSecond, 2 * addressFramesPerSecond)
 
-  /** `onUsedUp` is called when a frame takes the last of a quota. */
+  /** The `witness` answers on the same connections. `onUsedUp` is called when a frame takes the last of a quota. */
   constructor(
     private readonly limits: Limits,
+    private readonly witness: Witness | null = null,
     private readonly onUsedUp: (quota: QuotaName, address: string) => void = () => {}
   ) {
     const { roomBytes, totalBytes } = limits
@@ -88,6 +90,9 @@ export class FrameRelay {
         this.forward(member, message[1], message[2], nowMs)
       } else if (message?.[0] === "join" && welcomed !== null && member === null) {
         member = this.join({ client, ...welcomed, endpoint: message[1], token: message[2] })
+      } else if (message?.length === 4 && welcomed !== null) {
+        const source = { topic: welcomed.topic, address: client.address }
+        if (this.witness?.receive(source, message, nowMs)) client.send(["granted", message[2]])
       } else return false
       return true
     }
@@ -97,6 +102,7 @@ export class FrameRelay {
         const quota = this.quotaOf(topic, client, nowMs)
         welcomed = { topic, reported: { state: quota.state, atMs: nowMs } }
         client.send(["welcome", quota])
+        if (this.witness !== null) client.send(["witness", this.witness.run])
       },
       receive: (read, nowMs) => {
         const isAllowed = rate.take(1, nowMs) && this.rates.take(client.address, 1, nowMs)

@@ -21,6 +21,7 @@ import { Invariants } from "../../../services/node/Invariants.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
 import { background, supervised } from "../../../services/node/Supervisor.ts"
 import { PeerLinks } from "../../../services/PeerLinks.ts"
+import { Pairing } from "../../../services/tab/Pairing.ts"
 import { takeEach } from "./ElectionMailbox.ts"
 import { HeldBack, waking } from "./HeldBack.ts"
 import { LightClients } from "./LightClients.ts"
@@ -94,14 +95,22 @@ const healthOf = (
   { cutOffMs, health, tooSlow, well }: Detector,
   hasJustWoken: boolean
 ) =>
-  Effect.map(Effect.all([cutOffMs, health, tooSlow, well, HeldBack]), ([waitMs, peers, tooSlow, well, isHeldBack]) => ({
-    silentMs: (peer: PeerId) => peers.get(peer)?.silentMs ?? Infinity,
-    allowanceMs: (peer: PeerId) => peers.get(peer)?.allowanceMs ?? 0,
-    isCutOff: waitMs > 0 || hasJustWoken,
-    isHeldBack: isHeldBack(peers),
-    tooSlow,
-    well
-  }))
+  Effect.map(
+    Effect.all([cutOffMs, health, tooSlow, well, HeldBack, Pairing]),
+    ([waitMs, peers, tooSlow, well, isHeldBack, pairing]) => {
+      const isMember = pairing?.mayHost() === true
+      const isEntitled = isMember && pairing.membership?._tag === "alone"
+      return {
+        silentMs: (peer: PeerId) => peers.get(peer)?.silentMs ?? Infinity,
+        allowanceMs: (peer: PeerId) => peers.get(peer)?.allowanceMs ?? 0,
+        isCutOff: !isEntitled && (waitMs > 0 || hasJustWoken),
+        isHeldBack: !isMember && (pairing?.isOpen === false || isHeldBack(peers)),
+        isEntitled,
+        tooSlow,
+        well
+      }
+    }
+  )
 
 /** Translates a health change into election inputs. */
 const mailOf = (change: HealthChange): ReadonlyArray<Mail> => {
@@ -153,7 +162,7 @@ export const layer = Layer.scoped(
     const detector = yield* FailureDetector
     const stalls = yield* Stalls
     const woken = yield* waking
-    const medium = yield* Medium
+    const [medium, pairing] = yield* Effect.all([Medium, Pairing])
     const lightClients = yield* LightClients
     const { check } = yield* Invariants
     const inspector = yield* Inspector
@@ -259,14 +268,18 @@ export const layer = Layer.scoped(
         return state.phase._tag === "handing" && state.phase.to === to
       }),
       takeOver: (over) => Effect.asVoid(post({ _tag: "take-over", over })),
+      paired: {
+        claim: (formerPartner) => Effect.asVoid(post({ _tag: "entitled", formerPartner })),
+        resign: Effect.asVoid(post({ _tag: "resign" }))
+      },
       weigh: (next) =>
         Effect.sync(() => {
           weigh = next
         }),
       // No majority is needed, so there are no voters.
       holders: () => Effect.void,
-      isMember: Effect.succeed(false),
-      recover: Effect.succeed(false),
+      isMember: Effect.sync(() => pairing?.membership?._tag === "alone"),
+      recover: Effect.sync(() => pairing !== null && (pairing.isRecovering = Bully.role(state) === "electing")),
       status: Effect.succeed({ by: "bully" as const, group: null, term: null, voters: [], index: null })
     }
   })

@@ -11,10 +11,11 @@ import type { Hosting } from "./Hosting.ts"
 import type { Ordering } from "./Ordering.ts"
 
 export const make = (
-  { links, store }: HostContext,
-  { showWhatIsHeld }: Ordering,
+  context: HostContext,
+  { release, showWhatIsHeld }: Ordering,
   askAgain: (hosting: Hosting, peer: PeerId, cut: Cut) => Effect.Effect<unknown>
 ) => {
+  const { links, store } = context
   const showMore = (hosting: Hosting, rooms: ReadonlyArray<RoomId>): Effect.Effect<unknown> => {
     const logs: Array<Cut> = []
     for (const room of rooms) {
@@ -34,8 +35,16 @@ export const make = (
         : { epoch: message.reign.epoch, logs: message.logs }
       if (said instanceof Unreadable) return links.reject(from, `acknowledgement: ${said.reason}`)
       if (said.epoch !== hosting.reign.epoch || !hosting.followers.has(from)) return Effect.void
-      const uncounted = said.logs.filter(({ room, seq }) => !hosting.followers.acknowledged(from, room, seq))
-      const shown = showMore(hosting, said.logs.map(({ room }) => room))
+      const { followers } = hosting
+      const rooms = said.logs.map(({ room }) => room)
+      const awaited = from === followers.partner ? rooms.filter((room) => followers.awaitsPartner(room)) : []
+      const uncounted = said.logs.filter(({ room, seq }) => !followers.acknowledged(from, room, seq))
+      if (followers.partner === null) context.pair?.look()
+      const here = showMore(hosting, rooms)
+      // The partner has shown the events that it acknowledges in packed form.
+      const shown = awaited.length === 0
+        ? here
+        : Effect.zipRight(here, release(hosting, awaited, message._tag === "holds" ? from : null))
       return uncounted.length === 0
         ? shown
         : Effect.andThen(shown, Effect.forEach(uncounted, (cut) => askAgain(hosting, from, cut)))
@@ -47,6 +56,12 @@ export const make = (
      */
     showEnds: (hosting: Hosting): Effect.Effect<unknown> =>
       showMore(hosting, store.ids().filter((room) => store.get(room)!.state.ended)),
+
+    /** The host has another partner, or none. */
+    showAll: (hosting: Hosting): Effect.Effect<unknown> => {
+      for (const room of store.ids()) showWhatIsHeld(hosting, room)
+      return release(hosting, store.ids(), null)
+    },
 
     /** A follower cannot hold the room. */
     declined: (hosting: Hosting, from: PeerId, room: RoomId): Effect.Effect<unknown> => {

@@ -16,6 +16,7 @@ import { Medium } from "../../../services/network/Medium.ts"
 import { Stalls } from "../../../services/network/Stalls.ts"
 import { idleMs, paced } from "../../../services/node/Activity.ts"
 import { background, repeatedly, supervised } from "../../../services/node/Supervisor.ts"
+import { Pairing } from "../../../services/tab/Pairing.ts"
 import { inOrder } from "../../network/queues/HandleEach.ts"
 import * as StorageWait from "../faults/StorageWait.ts"
 import { BackendHooks } from "./BackendHooks.ts"
@@ -26,6 +27,7 @@ import * as HostContext from "./HostContext.ts"
 import { Hosting, type IsSure } from "./Hosting.ts"
 import { HostLock } from "./HostLock.ts"
 import { Ordering } from "./Ordering.ts"
+import * as PairDriver from "./PairDriver.ts"
 import * as Seating from "./Seating.ts"
 import { SleepHooks } from "./SleepHooks.ts"
 import * as Succession from "./Succession.ts"
@@ -147,6 +149,10 @@ export const layer = Layer.scoped(
     context.sleep = sleep && (yield* sleep(host))
     context.port = backend && (yield* backend.start(host))
     yield* (yield* DevHooks)?.startHost(host) ?? Effect.void
+    const pairing = yield* Pairing
+    const resume = alone(syncing.askAgain)
+    context.pair = pairing &&
+      (yield* PairDriver.start(context, pairing, { election, resume, showAll: syncing.showAll }))
     const onStanding = follow(context, syncing, stalls.lastEnd)
     const handOverTo = HandingOver.handOverTo(context, syncing, election, running)
 
@@ -183,7 +189,7 @@ export const layer = Layer.scoped(
       }
     })
     const rest = Effect.suspend(() => (context.hosting?.running ? detector.restWhileAlone() : null) ?? Effect.void)
-    const askAgain = Effect.zipRight(alone(syncing.askAgain), rest)
+    const askAgain = Effect.zipRight(resume, rest)
     yield* supervised(
       "sync retries",
       paced(config.repeatMs, idleMs, Effect.suspend(() => context.hosting === null ? Effect.void : askAgain))
@@ -218,7 +224,7 @@ export const layer = Layer.scoped(
         Effect.sync(() => context.hosting?.followers.lag(room, store.get(room)?.state.seq ?? 0 as Seq) ?? new Map()),
       retire: Effect.suspend(() =>
         medium.away() !== null ? Effect.void : Succession.retire({
-          heirs: Effect.sync(() => HandingOver.eligibleSuccessors(context)),
+          heirs: Effect.sync(() => HandingOver.heirs(context)),
           handOver: (heir) => alone(handOverTo(heir)),
           election,
           detector,

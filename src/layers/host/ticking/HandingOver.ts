@@ -20,6 +20,13 @@ export const eligibleSuccessors = (context: HostContext): ReadonlyArray<PeerId> 
   return hosting?.followers.inStep(store).filter(isFit) ?? []
 }
 
+/** Those of them to whom a stopping host hands over. Its partner needs nobody else's consent. */
+export const heirs = (context: HostContext): ReadonlyArray<PeerId> => {
+  const all = eligibleSuccessors(context)
+  const partner = all.find((peer) => peer === context.pair?.partner())
+  return partner === undefined ? all : [partner]
+}
+
 /** A successor that sees other peers may hand the role back, and play must continue meanwhile. */
 const giveWayEveryMs = 1_000
 

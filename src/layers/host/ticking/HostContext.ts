@@ -37,6 +37,17 @@ import { Supervision } from "../faults/Supervision.ts"
 import * as Deploying from "./Deploying.ts"
 import type { Hosting } from "./Hosting.ts"
 
+/** The host's side of the pair (see `PairDriver`). */
+export interface PairHooks {
+  /** The followers may have changed. */
+  readonly look: () => void
+  readonly partner: () => PeerId | null
+  /** The member without which this node has continued, while it is alone. */
+  readonly formerPartner: () => PeerId | null
+  /** Whether this node is the only member. If not, it asks the peers whose logs it has `read` to make way. */
+  readonly mayBegin: (hosting: Hosting, read: ReadonlyArray<PeerId>) => boolean
+}
+
 /** The host's steps that involve sleeping rooms. All are called with the host's lock held. */
 export interface Hooks {
   /** After each tick. */
@@ -85,6 +96,8 @@ export class HostContext {
   sleep: Hooks | null = null
   /** Null in a tab. */
   port: PortHooks | null = null
+  /** Null unless the node plays with tabs. */
+  pair: PairHooks | null = null
   undoNotices: UndoNotices = { isTold: () => true, untilTold: () => Effect.void }
   storageWait: () => StorageWait | null = () => null
   readonly sequencer: Sequencer

@@ -23,11 +23,14 @@ import { opening } from "../../../core/host/sequencer/Opening.ts"
 import { RoomTurns } from "../../../core/host/sequencer/RoomTurns.ts"
 import { CheckedStates } from "../../../core/replication/replica/CheckedStates.ts"
 import { digestOf } from "../../../core/room/Digests.ts"
+import { areTicks } from "../../../core/room/Durability.ts"
 import type * as Room from "../../../core/room/Room.ts"
 import { optionRulesOf } from "../../../core/room/Rules.ts"
+import type { Audience } from "../../../core/sync/Followers.ts"
 import { mainRoom, type PeerId, type RoomId, type Seq, type TokenHash } from "../../../protocol/Ids.ts"
 import type { SeatInputs } from "../../../protocol/Input.ts"
 import type { RoomOptions } from "../../../protocol/Match.ts"
+import type { ReignRef } from "../../../protocol/Reign.ts"
 import { equals } from "../../../protocol/Reign.ts"
 import type { LogEvents } from "../../../protocol/Replication.ts"
 import type { PeerHealth } from "../../../services/network/FailureDetector.ts"
@@ -68,16 +71,39 @@ export class Ordering {
     context.sequencer.absences.watch(rooms, missingOf, context.nowMs(), longestOf(health))
     const proposals = this.propose(hosting, rooms)
     const verdicts = context.ruleRunner.judge(proposals)
-    const logs = this.append(hosting, verdicts)
+    const logs = this.append(hosting, verdicts, true)
     const show = (): void => {
       // A lone host may also have withheld the last events of a room that has since ended or come to rest.
       this.show(hosting, hosting.followers.size === 0 ? rooms.map(({ id }) => id) : logs.map(({ room }) => room))
       if (context.sequencer.idle?.ordersAll === false) this.rest(rooms)
       context.sleep?.ticked(hosting)
     }
-    if (hosting.followers.size > 0) return Effect.map(this.replicate(hosting, logs, true), show)
-    show()
-    return Effect.void
+    if (hosting.followers.size === 0) {
+      show()
+      return Effect.void
+    }
+    const replicated = Effect.map(this.replicate(hosting, logs, true), show)
+    if (hosting.followers.partner === null) return replicated
+    return Effect.flatMap(
+      replicated,
+      () => this.release(hosting, rooms.map(({ id }) => id).filter((id) => !logs.some(({ room }) => room === id)), null)
+    )
+  }
+
+  /** Between tabs: tells the followers what more their clients may see of these rooms. `informed` knows already. */
+  readonly release = (hosting: Hosting, rooms: ReadonlyArray<RoomId>, informed: PeerId | null): Effect.Effect<void> => {
+    const { links, nowMs, store } = this.context
+    const { followers, reign } = hosting
+    const logs = rooms.flatMap((room) => {
+      const state = store.get(room)?.state
+      const seq = state === undefined ? 0 as Seq : hosting.shownThere(state, state.seq, nowMs())
+      if (seq <= (followers.told.get(room) ?? 0)) return []
+      followers.told.set(room, seq)
+      return [{ room, seq }]
+    })
+    if (logs.length === 0) return Effect.void
+    const peers = [...followers.peers].filter((peer) => peer !== informed)
+    return links.broadcast(peers, "replication", { _tag: "shown", reign, logs })
   }
 
   /** Tries the events, appends them to the room's log and replicates them. Returns null if there are none. */
@@ -87,7 +113,7 @@ export class Ordering {
       if (drafts.length === 0 || context.isOpaque(room)) return Effect.succeed(null)
       const state = store.get(room)?.state ?? null
       const verdicts = ruleRunner.judge([{ room, state, end: store.head(room) ?? null, drafts, reign: hosting.reign }])
-      const logs = this.append(hosting, verdicts)
+      const logs = this.append(hosting, verdicts, false)
       if (logs.length === 0) return Effect.succeed(verdicts[0]!)
       return Effect.map(this.replicate(hosting, logs, false), () => {
         this.showWhatIsHeld(hosting, room)
@@ -129,7 +155,7 @@ export class Ordering {
   }
 
   /** Returns the events that have entered a log, as followers get them. */
-  private append(hosting: Hosting, verdicts: ReadonlyArray<Verdict>): ReadonlyArray<LogEvents> {
+  private append(hosting: Hosting, verdicts: ReadonlyArray<Verdict>, isTick: boolean): ReadonlyArray<LogEvents> {
     const { context, context: { config, rooms, store } } = this
     const nowMs = context.nowMs()
     const logs: Array<LogEvents> = []
@@ -137,13 +163,18 @@ export class Ordering {
       const events = rooms.append(room, tried, hosting.reign, states)
       if (events.length === 0) continue
       const { state } = store.get(room)!
+      const shown = hosting.shownThere(state, context.tipOf(state), nowMs)
+      if (context.pair !== null) {
+        hosting.followers.told.set(room, shown)
+        if (!isTick || !areTicks(before, events, state)) hosting.followers.moved(room, state.seq)
+      }
       const hasDigest = hosting.followers.size > 0 && isCompared(events, state, config.digestEvery)
       if (hasDigest) this.compared.add(state)
       logs.push({
         room,
         after: before === null || equals(before.reign, hosting.reign) ? null : before.reign,
         events,
-        shown: hosting.shownThere(state, context.tipOf(state), nowMs),
+        shown,
         digest: hasDigest ? { seq: state.seq, hash: digestOf(state) } : null
       })
     }
@@ -159,17 +190,29 @@ export class Ordering {
     return Effect.zipRight(sendRecords(context, hosting, rooms, logs), events)
   }
 
-  /** Sends the events to the followers that have these rules, each in the encoding that it reads. */
+  /** Sends the events to the followers that have these rules. The partner may show them as soon as it holds them. */
   private send({ followers, reign }: Hosting, logs: ReadonlyArray<LogEvents>, isTick: boolean): Effect.Effect<void> {
-    const { game, links, sequencer } = this.context
+    const audience = followers.audience(isTick && this.context.sequencer.idle?.ordersAll !== false)
+    const partner = followers.ofPartner()
+    if (partner === null) return this.sendTo(audience, reign, logs)
+    const whole = logs.map((log) => ({ ...log, shown: log.events.at(-1)!.seq }))
+    return Effect.zipRight(this.sendTo(partner, reign, whole), this.sendTo(audience, reign, logs))
+  }
+
+  /** Each follower gets the encoding that it reads. */
+  private sendTo(
+    { asked, plain, unasked }: Audience,
+    reign: ReignRef,
+    logs: ReadonlyArray<LogEvents>
+  ): Effect.Effect<void> {
+    const { game, links } = this.context
     const whole = { _tag: "events", reign, logs } as const
-    if (!isPackable(logs)) return links.broadcast(followers.appliers, "replication", whole)
-    const { asked, plain, unasked } = followers.audience(isTick && sequencer.idle?.ordersAll !== false)
+    if (!isPackable(logs)) return links.broadcast([...plain, ...asked, ...unasked], "replication", whole)
     const toPlain = plain.length === 0 ? Effect.void : links.broadcast(plain, "replication", whole)
     if (asked.length + unasked.length === 0) return toPlain
     const bits = logsCodec(game.Input).pack({ epoch: reign.epoch, logs })
     const toAsked = links.broadcast(asked, "replication", { _tag: "packed", asks: true, bits })
-    if (asked.length === followers.size) return toAsked
+    if (plain.length + unasked.length === 0) return toAsked
     return toAsked.pipe(
       Effect.zipRight(links.broadcast(unasked, "replication", { _tag: "packed", asks: false, bits })),
       Effect.zipRight(toPlain)

@@ -159,9 +159,14 @@ type MessageOf<T> = Extract<ProgressMessage, { readonly _tag: T }>
 
 export type Syncing = ReturnType<typeof make>
 
-/** Tells the followers' table how long this host must not play alone. */
-const noteCutOff = ({ detector, nowMs }: HostContext, { followers }: Hosting): Effect.Effect<void> =>
-  Effect.map(detector.cutOffMs, (waitMs) => void (followers.cutOffUntilMs = waitMs > 0 ? nowMs() + waitMs : -Infinity))
+/** Tells the followers' table how long this host must not play alone. A pair's only member always may. */
+const noteCutOff = ({ detector, nowMs, pair }: HostContext, { followers }: Hosting): Effect.Effect<void> =>
+  pair !== null
+    ? Effect.void
+    : Effect.map(
+      detector.cutOffMs,
+      (waitMs) => void (followers.cutOffUntilMs = waitMs > 0 ? nowMs() + waitMs : -Infinity)
+    )
 
 /** Stops waiting for a peer's acknowledgements. */
 const dropping = (context: HostContext, { showWhatIsHeld }: Ordering, isSure: IsSure) =>
@@ -269,7 +274,7 @@ export const make = (
   const drop = dropping(context, ordering, isSure)
   const { detector, game, links, nowMs, rooms, store } = context
   const { activate, askAgain, close, counters, differs, missing, sendSnapshot } = CatchingUp.make(context, ordering)
-  const { declined, held, kept, showEnds } = Acknowledgements.make(context, ordering, askAgain)
+  const { declined, held, kept, showAll, showEnds } = Acknowledgements.make(context, ordering, askAgain)
   const { continueRoom, enter, retry } = ChangingRules.make(context, ordering, sendSnapshot)
   const remind = makeReminders(context, sendSnapshot)
   const maintain = (hosting: Hosting) =>
@@ -284,7 +289,8 @@ export const make = (
         nowMs: nowMs(),
         health,
         restart: rooms.restart,
-        mayBegin: () => ChangingRules.mayBegin(context),
+        formerPartner: context.pair?.formerPartner(),
+        mayBegin: (read) => context.pair?.mayBegin(hosting, read) !== false && ChangingRules.mayBegin(context),
         isUnusable: (peer, head) => unusable.isUnusable(hosting, peer, head),
         head: (room) => store.head(room)
       })
@@ -322,6 +328,7 @@ export const make = (
     if (store.get(mainRoom) === undefined) yield* open(hosting, mainRoom, optionRulesOf(game)?.defaults)
     for (const room of store.ids()) yield* continueRoom(hosting, room)
     hosting.hasBegun = true
+    context.pair?.look()
     yield* showEnds(hosting)
     yield* running.open
   })
@@ -333,6 +340,7 @@ export const make = (
     step,
     continueRoom,
     enter,
+    showAll,
     onKept: whileHosting(kept),
 
     onProgress: (from: PeerId, message: ProgressMessage) =>

@@ -1,7 +1,9 @@
 /** Decodes a client's WebSocket messages for the two protocols of the meeting server. It does no I/O. */
+import { randomBytes } from "node:crypto"
 import { framesSubscription } from "../../../browser/webrtc/Driver.ts"
 import { MeetRelay } from "../../../core/network/MeetRelay.ts"
 import { FrameRelay, type Limits as FrameLimits } from "../../../core/network/routes/FrameRelay.ts"
+import { Witness } from "../../../core/pair/Witness.ts"
 import { encodeBody } from "../../../protocol/Frame.ts"
 import { readToServer } from "../../../protocol/MeetFrames.ts"
 import { ClientMessage, messageBytesMax } from "../../../protocol/Nostr.ts"
@@ -46,7 +48,7 @@ export const make = (
   onLimit: (cause: string, address: string) => void
 ): Sessions => {
   const relay = new MeetRelay(limits.perSecondMax, limits.signalBytes, onLimit)
-  const frames = new FrameRelay(limits, onLimit)
+  const frames = new FrameRelay(limits, new Witness(randomBytes(16).toString("hex")), onLimit)
   const open = ({ close, isBehind, send }: Client, address: string): Session => {
     const member = frames.open({
       address,

@@ -2,13 +2,16 @@
 import type { MeetingCommand } from "../../../browser/webrtc/Driver.ts"
 import { encodeBody } from "../../../protocol/Frame.ts"
 import { readFromServer, type ToServer } from "../../../protocol/MeetFrames.ts"
+import type { WitnessRequest } from "../../../protocol/Pair.ts"
 import type { FrameQuota } from "../../../protocol/Routes.ts"
 import type { MeetingFrames, MeetingListener } from "../../../services/network/Meeting.ts"
+import type { OutsideListener } from "../../../services/tab/Pairing.ts"
 
 interface Owner {
   readonly endpoint: string
   readonly token: string
   readonly listeners: Iterable<MeetingListener>
+  readonly pair: () => OutsideListener | null
   readonly control: (command: MeetingCommand) => void
   readonly nowMs: () => number
   readonly warn: (message: string) => void
@@ -22,6 +25,8 @@ const usedUp = (url: string, { renewsInMs }: FrameQuota): string =>
 
 export class MeetFrames implements MeetingFrames {
   private readonly quotas = new Map<string, { readonly quota: FrameQuota; readonly atMs: number }>()
+  /** The run of each connected server that is a witness, by its URL. */
+  readonly witnesses = new Map<string, string>()
 
   constructor(private readonly owner: Owner) {}
 
@@ -43,17 +48,28 @@ export class MeetFrames implements MeetingFrames {
     this.owner.control({ _tag: "will", url, name: `${url} ${name}`, bytes: bytes && encode(["send", to, bytes]) })
   }
 
+  tellWitness(request: WitnessRequest): void {
+    const [url] = [...this.witnesses].find(([, run]) => run === request[1]) ?? []
+    if (url !== undefined) this.owner.control({ _tag: "frame", url, bytes: encode(request) })
+  }
+
   disconnected(url: string): void {
+    this.witnesses.delete(url)
     this.quotas.delete(url)
   }
 
   receive(url: string, bytes: Uint8Array): void {
-    const { control, endpoint, listeners, nowMs, token, warn } = this.owner
+    const { control, endpoint, listeners, nowMs, pair, token, warn } = this.owner
     const message = readFromServer(bytes)
     if (message === null) return
     if (message[0] === "frame") {
       for (const listener of listeners) listener.frame?.(message[1], url, message[2])
       return
+    }
+    if (message[0] === "granted") return pair()?.freed(message[1])
+    if (message[0] === "witness") {
+      this.witnesses.set(url, message[1])
+      return pair()?.witnessConnected()
     }
     const [kind, quota] = message
     const before = this.quotas.get(url)?.quota.state

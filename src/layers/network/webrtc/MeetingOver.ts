@@ -1,4 +1,5 @@
 /** Implements `Meeting` over a driver and over the node's open connections. */
+import { hexToBytes } from "@noble/hashes/utils.js"
 import { Effect, Encoding, Layer } from "effect"
 import type { IceStatus, MeetingDriver, MeetingEvent, Publish, RelayStatus } from "../../../browser/webrtc/Driver.ts"
 import { sentenceOf } from "../../../browser/webrtc/IceCheck.ts"
@@ -16,6 +17,7 @@ import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
 import { runner } from "../../../services/node/Supervisor.ts"
 import { LinkError } from "../../../services/PeerLinks.ts"
+import { Pairing } from "../../../services/tab/Pairing.ts"
 import * as Endpoints from "./Endpoints.ts"
 import { MeetFrames } from "./MeetFrames.ts"
 import * as MeetingCipher from "./MeetingCipher.ts"
@@ -162,7 +164,9 @@ export const make = Effect.fnUntraced(function*(driver: MeetingDriver) {
   const clock = yield* Effect.clock
   const warn = (message: string): void => void run(Effect.logWarning(message))
   const warnings = new MeetingWarnings(warn, () => Monotonic.nowMs(clock))
+  const pairing = yield* Pairing
   const frames: MeetFrames = new MeetFrames({
+    pair: () => pairing?.listener ?? null,
     endpoint,
     token: Encoding.encodeHex(randomBytes(16)),
     listeners,
@@ -172,6 +176,7 @@ export const make = Effect.fnUntraced(function*(driver: MeetingDriver) {
   })
   let ice: IceStatus | null = null
   let number = 0
+  let lastWords = new Uint8Array(0)
 
   const onRelay = (status: RelayStatus): void => {
     const { state, url } = status
@@ -226,7 +231,18 @@ export const make = Effect.fnUntraced(function*(driver: MeetingDriver) {
     relays: () => Array.from(relays.values()),
     frames,
     check: () => control({ _tag: "check" }),
-    ice: () => ice
+    ice: () => ice,
+    lastWords: { own: () => lastWords, heard: (words) => pairing?.listener?.freed(Encoding.encodeHex(words)) }
+  }
+  if (pairing !== null) {
+    pairing.outside = {
+      witnesses: () => [...frames.witnesses.values()],
+      tell: (request) => frames.tellWitness(request),
+      will: (id) => {
+        lastWords = hexToBytes(id ?? "")
+        for (const listener of listeners) listener.lastWords?.()
+      }
+    }
   }
   return service
 })

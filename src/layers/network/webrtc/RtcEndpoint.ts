@@ -303,6 +303,7 @@ export const make = Effect.fnUntraced(
       message: (from, body) => endpoint.onMessage(from, body),
       frame: endpoint.deliver,
       framesReady: () => endpoint.review(),
+      lastWords: () => endpoint.review(),
       relay: (_status, isBack) => {
         if (isBack) endpoint.onRelayBack()
         changed()

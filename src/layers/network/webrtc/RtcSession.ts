@@ -27,7 +27,9 @@ const freshMs = 1_500
 /** A link's handshake needs less than half of these, but the round trips of a busy device vary widely. */
 const handshakeRoundTrips = 8
 
-const goodbye = encode({ kind: PacketKind.goodbye, number: 0, received: 0, payload: new Uint8Array(0) })
+const noWords = new Uint8Array(0)
+
+const goodbyeWith = (words: Uint8Array): Uint8Array => concatBytes(Uint8Array.of(Kind.goodbye), words)
 
 export interface SessionOwner extends Dependencies {
   readonly detours: Detours
@@ -48,6 +50,8 @@ export class RtcSession implements Session {
   private readonly detours = new Map<string, Carrier>()
   /** The detour on which a goodbye waits for the page to close. */
   private willOn: Carrier | null = null
+  /** The last words in that goodbye, and in those on the open connections. */
+  private readonly words = { ofDetour: noWords as Uint8Array, ofConnections: new WeakMap<RtcConnection, Uint8Array>() }
   private open: { readonly stream: RtcStream; readonly neighbour: Neighbour } | null = null
   private phase: "running" | "lingering" | "closed" = "running"
   private detoursFrom = Infinity
@@ -109,6 +113,7 @@ export class RtcSession implements Session {
   /** Call about ten times a second unless it is calm, and whenever a detour has appeared or gone. */
   review(): void {
     if (this.phase === "closed" || this.connections.keys === null) return
+    this.leaveWords()
     const now = this.owner.nowMs()
     const { ladder } = this.channel
     this.detoursFrom = Math.min(this.detoursFrom, now + headStartMs + this.owner.slackMs)
@@ -131,7 +136,7 @@ export class RtcSession implements Session {
     const route = this.detours.get(through)?.route ?? this.owner.detours.to(this.remote).get(through)
     // The goodbye of a closing tab counts even if its player has just lost the connection to this node.
     if (route !== undefined) this.onPacket(this.detours.get(through) ?? this.addDetour(through, route), packet)
-    else if (packet.kind === PacketKind.goodbye) this.onMessage(Uint8Array.of(Kind.goodbye))
+    else if (packet.kind === PacketKind.goodbye) this.onMessage(goodbyeWith(packet.payload))
     return true
   }
 
@@ -182,7 +187,7 @@ export class RtcSession implements Session {
 
   private onPacket(path: Carrier, packet: Packet): void {
     if (this.phase === "closed") return
-    if (packet.kind === PacketKind.goodbye) return this.onMessage(Uint8Array.of(Kind.goodbye))
+    if (packet.kind === PacketKind.goodbye) return this.onMessage(goodbyeWith(packet.payload))
     this.channel.receive(path, packet, this.owner.nowMs())
     if (path !== this.channel.ladder.chosen) this.owner.hurry()
     if (this.open === null && this.path !== null) this.stream()
@@ -192,7 +197,10 @@ export class RtcSession implements Session {
     const { neighbour, stream } = this.stream()
     const [kind] = bytes
     if (kind === Kind.meeting) return neighbour.receive(bytes.subarray(1))
-    if (kind === Kind.goodbye) this.owner.leaving(this)
+    if (kind === Kind.goodbye) {
+      this.owner.meeting.lastWords?.heard(bytes.subarray(1))
+      this.owner.leaving(this)
+    }
     stream.onMessage(bytes)
     if (kind === Kind.end || kind === Kind.reset || kind === Kind.goodbye) this.owner.finished(this)
   }
@@ -259,9 +267,28 @@ export class RtcSession implements Session {
     return path
   }
 
+  private get ownWords(): Uint8Array {
+    return this.owner.meeting.lastWords?.own() ?? noWords
+  }
+
+  /** Keeps every goodbye that waits in the page up to date, even while the session is closing. */
+  private leaveWords(): void {
+    const { number, ownWords, remote, role, words: { ofConnections } } = this
+    this.leaveWill(this.willOn)
+    for (const connection of this.connections.open.keys()) {
+      if ((ofConnections.get(connection) ?? noWords) === ownWords) continue
+      ofConnections.set(connection, ownWords)
+      const name = `words ${role} ${remote} ${number} ${connection.number}`
+      connection.control({ _tag: "will", name, bytes: ownWords.length === 0 ? null : goodbyeWith(ownWords) })
+    }
+  }
+
   private leaveWill(path: Carrier | null): void {
     const { connections, number, owner: { detours }, remote, role, willOn } = this
-    if (path === willOn) return
+    const payload = this.ownWords
+    if (path === willOn && payload === this.words.ofDetour) return
+    this.words.ofDetour = payload
+    const goodbye = encode({ kind: PacketKind.goodbye, number: 0, received: 0, payload })
     const name = `${role} ${remote} ${number}`
     if (willOn !== null) detours.will(willOn.through!, remote, name, null)
     if (path !== null) detours.will(path.through!, remote, name, connections.keys!.seal(goodbye))

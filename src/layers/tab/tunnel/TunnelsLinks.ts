@@ -17,6 +17,7 @@ import { inline, Subscribers } from "../../network/queues/Subscribers.ts"
 import * as DriverClock from "../../network/webrtc/DriverClock.ts"
 import { Directory } from "../Directory.ts"
 import { HeardReplicas } from "../HeardReplicas.ts"
+import { StoredCheckpoint } from "../StoredCheckpoint.ts"
 import { TabLinks } from "../TabLinks.ts"
 import { TabRole } from "../TabRole.ts"
 import { TabSetup } from "../TabSetup.ts"
@@ -102,6 +103,8 @@ const makeProgress = Effect.gen(function*() {
 
 /** Routes and diagnoses change without an event. */
 const checkEveryMs = { playing: 5_000, waiting: 1_000 }
+/** A newcomer plays without a copy of the match if that is too large to arrive within this time. */
+const firstCopyMs = 3_000
 const vacating = { checkEveryMs: 50, withinMs: 5_000 }
 
 const make = Effect.gen(function*() {
@@ -124,6 +127,18 @@ const make = Effect.gen(function*() {
   let wasServed = false
   let isStopping = false
   let kept = ""
+  let chosen: PeerId | null = null
+  let copyDueAtMs = Infinity
+  const stored = yield* StoredCheckpoint
+
+  /** A newcomer plays only once it could continue the match, because its replica may be the only one. */
+  const awaitsCopy = (other: Candidate | null): boolean => {
+    if (other === null || wasServed || engine !== null || stored.position() !== null) return false
+    copyDueAtMs = other.host === null ? Infinity : Math.min(copyDueAtMs, clock.nowMs() + firstCopyMs)
+    if (clock.nowMs() >= copyDueAtMs) return false
+    alarm.advance(copyDueAtMs)
+    return true
+  }
 
   const chooseOther = (): Candidate | null => {
     choice.staysPut = page.hasNarrowLink
@@ -150,10 +165,11 @@ const make = Effect.gen(function*() {
   const choose = Effect.suspend(() => {
     due.unsafeClose()
     if (isStopping) return Effect.void
-    const before = page.server
+    const before = chosen
     const other = otherServer()
-    page.moveTo(other?.id ?? (engine && self))
-    if (page.server !== before) servers.publish(page.server)
+    chosen = other?.id ?? (engine && self)
+    page.moveTo(awaitsCopy(other) ? null : chosen)
+    if (chosen !== before) servers.publish(chosen)
     wasServed ||= page.server !== null
     router.watchLinks()
     if (other !== null || engine === null) return progress.ofLight(other)
@@ -196,7 +212,8 @@ const make = Effect.gen(function*() {
   return Tunnels.of({
     attach: (port) => page.attach(port),
     server: () => page.server,
-    watch: (observer) => servers.watch(() => [page.server], observer),
+    watch: (observer) => servers.watch(() => [chosen], observer),
+    copied: changed,
     farewell: () => {
       isStopping = true
       if (engine !== null) router.announceLeaving()

@@ -3,6 +3,7 @@ import { Effect } from "effect"
 import type { Drivers } from "../../../../src/browser/webrtc/Bridge.ts"
 import { channelClosed, Kind, type MeetingEvent, type RtcEvent } from "../../../../src/browser/webrtc/Driver.ts"
 import { FrameRelay } from "../../../../src/core/network/routes/FrameRelay.ts"
+import { Witness } from "../../../../src/core/pair/Witness.ts"
 import { encodeBody } from "../../../../src/protocol/Frame.ts"
 import { readToServer } from "../../../../src/protocol/MeetFrames.ts"
 import { Bottleneck } from "./bottleneck.ts"
@@ -38,8 +39,8 @@ interface End {
 }
 
 export const make = Effect.fnUntraced(
-  function*(options: { readonly roomBytes?: number; readonly isMeet?: boolean } = {}) {
-    const { isMeet = true, roomBytes = 1e9 } = options
+  function*(options: { readonly roomBytes?: number; readonly isMeet?: boolean; readonly hasWitness?: boolean } = {}) {
+    const { isMeet = true, hasWitness = isMeet, roomBytes = isMeet ? 1e9 : 0 } = options
     const clock = yield* Effect.clock
     const nowMs = (): number => clock.unsafeCurrentTimeMillis()
     const agenda: Array<{ readonly atMs: number; readonly act: () => void }> = []
@@ -47,7 +48,10 @@ export const make = Effect.fnUntraced(
     const silences: typeof agenda = []
     const failures: typeof agenda = []
     const narrowed = new Set<Bottleneck>()
-    const frames = new FrameRelay({ roomBytes, totalBytes: 1e12 })
+    let runs = 0
+    const startMeet = () =>
+      new FrameRelay({ roomBytes, totalBytes: 1e12 }, hasWitness ? new Witness(String(++runs).padStart(32, "0")) : null)
+    let frames = startMeet()
     yield* Effect.forkScoped(Effect.forever(Effect.delay(
       Effect.sync(() => {
         for (const list of [agenda, silences, failures]) {
@@ -73,11 +77,26 @@ export const make = Effect.fnUntraced(
       !home(n).isOffline && home(n).address === address
     const ends: Array<End> = []
     const members = new Set<(event: MeetingEvent) => void>()
+    const sockets = new Set<{ readonly n: number; readonly drop: () => void; readonly redial: () => void }>()
     const internet = {
       /** How two homes can connect. A connection that needs more than this delivers nothing. */
       reach: (_a: number, _b: number): Reach => "direct",
       /** Whether the meeting server passes a frame on. */
       passes: (): boolean => true,
+      /** The meeting server stops. Returns a function that starts its next run. */
+      stopMeet: (): () => void => {
+        const rejoin = internet.leaveMeet(homes.map((_, n) => n))
+        return () => {
+          frames = startMeet()
+          rejoin()
+        }
+      },
+      /** These homes lose the meeting server. Returns a function that ends this. */
+      leaveMeet: (some: ReadonlyArray<number>): () => void => {
+        const lost = [...sockets].filter(({ n }) => some.includes(n))
+        for (const { drop } of lost) drop()
+        return () => lost.forEach((socket) => sockets.has(socket) && socket.redial())
+      },
       /** The frames that the meeting server has been sent. */
       frames: [] as Array<Uint8Array>,
       created: (): number => ends.length,
@@ -147,7 +166,7 @@ export const make = Effect.fnUntraced(
             carry(end, { _tag: "closed", detail: channelClosed })
             end.isClosed = true
           } else if (command._tag !== "will") carry(end, command)
-          else leave(n, command, (bytes) => carry(end, { _tag: "message", bytes }))
+          else leave(n, command, (bytes) => end.isClosed || carry(end, { _tag: "message", bytes }))
         }
       },
       meeting: (topic, emit) => {
@@ -168,17 +187,32 @@ export const make = Effect.fnUntraced(
           for (const state of ["connecting", "connected"] as const) {
             hear({ _tag: "relay", status: { url, state, detail: null } })
           }
-          if (isMeet) session.welcome(topic, nowMs())
+          if (isMeet || hasWitness) session.welcome(topic, nowMs())
           return { from, hear, session }
         }
         let socket = connect()
+        const own = {
+          n,
+          drop: () => {
+            members.delete(socket.hear)
+            isDropped = true
+            emit({ _tag: "relay", status: { url, state: "failed", detail: "closed" } })
+          },
+          redial: () => {
+            isDropped = false
+            if (!home(n).isOffline) socket = connect()
+          }
+        }
+        let isDropped = false
+        sockets.add(own)
         const sendFrame = (bytes: Uint8Array): void => {
           const { from, session } = socket
           internet.frames.push(bytes)
-          if (!isAt(from) || !internet.passes()) return
+          if (isDropped || !isAt(from) || !internet.passes()) return
           through(home(n).up, bytes.length, () => session.receive(() => readToServer(bytes), nowMs()))
         }
         const check = (): void => {
+          if (isDropped) return
           if (!home(n).isOffline) return void (socket = isAt(socket.from) ? socket : connect())
           const checked = socket
           const silent = { url, state: "connected", detail: null, isSilent: true } as const
@@ -194,11 +228,14 @@ export const make = Effect.fnUntraced(
         return (command) => {
           if (command._tag === "close") {
             members.delete(socket.hear)
+            sockets.delete(own)
             home(n).checks.delete(check)
           } else if (command._tag === "frame") sendFrame(command.bytes)
           else if (command._tag === "will") leave(n, command, sendFrame)
           else if (command._tag === "check") check()
-          else if (isAt(socket.from)) later(() => members.forEach((hear) => hear({ ...command, _tag: "message" })))
+          else if (!isDropped && isAt(socket.from)) {
+            later(() => members.forEach((hear) => hear({ ...command, _tag: "message" })))
+          }
         }
       }
     })

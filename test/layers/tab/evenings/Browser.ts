@@ -5,6 +5,7 @@ import { DurableStorage, type Entry } from "../../../../src/browser/client/saved
 import { type Clock, sleep } from "../../../../src/browser/webrtc/Clock.ts"
 import type { Database } from "../../../../src/layers/tab/SavedStore.ts"
 import { inMemory, type Store } from "../../../../src/layers/tab/Store.ts"
+import type { NodeLocks } from "../../../../src/services/tab/Pairing.ts"
 
 export class WebStorage {
   constructor(readonly items = new Map<string, string>()) {}
@@ -72,6 +73,20 @@ export class Browser {
         locks.set(name, holder)
         return () => void locks.delete(name)
       }
+    }
+  }
+
+  nodeLocks(holder: object): NodeLocks {
+    const { locks } = this
+    return {
+      hold: (self) =>
+        Effect.acquireRelease(Effect.sync(() => locks.set(self, holder)), () => Effect.sync(() => locks.delete(self))),
+      death: (peer) =>
+        Effect.suspend(() =>
+          locks.has(peer)
+            ? Effect.asVoid(Effect.repeat(Effect.sleep(50), { while: () => locks.has(peer) }))
+            : Effect.never
+        )
     }
   }
 

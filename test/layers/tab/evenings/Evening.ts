@@ -58,7 +58,6 @@ export class Evening {
 
   close({ tab }: App, how: "close" | "crash" = "close") {
     this.world.log(`* ${tab.name}: ${how}`)
-    this.oracle.stopped()
     tab.close(how)
   }
 
@@ -69,7 +68,6 @@ export class Evening {
       tab.show("suspending")
       await this.world.sleep(500)
     }
-    this.oracle.stopped()
     tab.freeze(how !== "debugger")
     this.world.after(forMs, () => {
       this.world.log(`* ${tab.name} wakes`)

@@ -4,8 +4,6 @@ import type { World } from "./World.ts"
 
 /** An app must hear of a rollback after it has run for this long with a view that shows it. */
 const toldWithinMs = 3_000
-/** Play from this long before a tab stops may have reached neither its storage nor another tab. */
-const unsharedMs = 1_000
 
 interface Note {
   /** The slot of the tab that sent it. A slot stands for a player, through all reloads. */
@@ -25,7 +23,6 @@ export class Oracle {
   excuse: string | null = null
   readonly counts = { confirmed: 0, undone: 0, rollbacks: 0 }
   private readonly notes = new Map<number, Note>()
-  private readonly stopsMs: Array<number> = []
   private readonly toldAtMs = new Map<string, number>()
 
   constructor(private readonly world: World) {}
@@ -44,11 +41,6 @@ export class Oracle {
   settled(number: number, state: Note["state"]) {
     Object.assign(this.notes.get(number)!, { state, confirmedAtMs: this.world.nowMs })
     if (state === "confirmed") this.counts.confirmed++
-  }
-
-  /** A tab has closed, crashed or frozen. */
-  stopped() {
-    this.stopsMs.push(this.world.nowMs)
   }
 
   rolledBack(slot: string) {
@@ -79,8 +71,7 @@ export class Oracle {
     // The report may come just ahead of the view.
     note.isTold = (this.toldAtMs.get(slot) ?? -1) >= Math.max(confirmedAtMs, this.world.nowMs - toldWithinMs)
     note.untoldMs = 0
-    const isUnshared = this.stopsMs.some((atMs) => atMs >= confirmedAtMs - 100 && atMs <= confirmedAtMs + unsharedMs)
-    if (this.excuse !== null || isUnshared) return
+    if (this.excuse !== null) return
     this.fail("no surprise", `${who}'s note ${number} was undone, although nobody chose to continue alone`)
   }
 }

@@ -17,10 +17,11 @@ import { Thread, type World } from "./World.ts"
 
 export type Internet = Effect.Effect.Success<ReturnType<typeof Homes.make>> & { homes: number }
 
-export const internetIn = (world: World, isMeet = false) =>
+/** Unless it `isMeet`, the meeting server carries no frames. */
+export const internetIn = (world: World, isMeet = false, hasWitness = true) =>
   new Promise<Internet>((resolve) =>
     world.fork(Effect.scoped(
-      Effect.flatMap(Homes.make({ isMeet }), (made) => {
+      Effect.flatMap(Homes.make({ isMeet, hasWitness }), (made) => {
         resolve(Object.assign(made, { homes: 0 }))
         return Effect.never
       })
@@ -222,6 +223,7 @@ export class Tab {
         inbox,
         post,
         ask,
+        locks: this.browser.nodeLocks(this),
         openDatabase: this.browser.open
       })
     })

@@ -11,14 +11,10 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "a stale tab's wait for the players who stayed",
-    edits: [edit("core/tab/LastSeenPeers.ts", "this.away === null || this.isDismissed", "true")],
+    edits: [
+      edit("services/tab/Pairing.ts", "this.membership === null || this.isRecovering || this.isChosen()", "true")
+    ],
     scenario: "random",
-    caughtBy: /^no surprise:/
-  },
-  {
-    lacks: "noticing that the tab was frozen",
-    edits: [edit("core/tab/LastSeenPeers.ts", "this.away ??= \"frozen\"", "")],
-    scenario: "a phone wakes after the friend has played on and left",
     caughtBy: /^no surprise:/
   },
   {

@@ -62,6 +62,17 @@ export class Classroom<G extends AnyGame = typeof ledgerGame> {
     return this.awake.find(({ isHost }) => isHost)
   }
 
+  get isAsking() {
+    return this.awake.some(({ absence }) => absence !== null)
+  }
+
+  /** The first player who is asked continues without the others. */
+  async choose() {
+    await this.until("a player is asked", () => this.isAsking)
+    assert(this.host === undefined, "A tab hosts without a player's choice.")
+    this.awake.find(({ absence }) => absence !== null)!.continueWithout()
+  }
+
   /** Opens a tab without waiting for it. The first one starts the game. */
   open(options: TabOptions<G> = {}, browser = new Browser(`P${this.pupils.length + 1}`)) {
     const pupil = new Pupil(this, browser, { ...this.options, ...options })
@@ -141,16 +152,17 @@ export type Setting<G extends AnyGame> = TabOptions<G> & {
   readonly seed?: number
   /** Whether the meeting server relays frames, as `hostless meet` does. */
   readonly isMeet?: boolean
+  readonly hasWitness?: boolean
   readonly trace?: ((line: string) => void) | undefined
 }
 
 /** Runs a story. All other settings are passed to each tab's `host`. */
 export const inClassroom = <A, G extends AnyGame = typeof ledgerGame>(
-  { isMeet, seed = 1, trace, ...options }: Setting<G>,
+  { hasWitness, isMeet, seed = 1, trace, ...options }: Setting<G>,
   story: (classroom: Classroom<G>) => Promise<A>
 ): Promise<A> => {
   const print = (line: string) => void process.stdout.write(`${line}\n`)
   const world = new World(seed, trace ?? (process.env["TRACE"] === undefined ? undefined : print))
   const rules = options.game ?? ledgerGame as unknown as G
-  return world.run(async () => story(new Classroom(world, await internetIn(world, isMeet), rules, options)))
+  return world.run(async () => story(new Classroom(world, await internetIn(world, isMeet, hasWitness), rules, options)))
 }

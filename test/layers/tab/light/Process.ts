@@ -11,6 +11,7 @@ import { NodeIdentity } from "../../../../src/services/network/NodeIdentity.ts"
 import { ClusterConfig } from "../../../../src/services/node/ClusterConfig.ts"
 import type { PeerLinks } from "../../../../src/services/PeerLinks.ts"
 import { Journal, noJournal } from "../../../../src/services/storage/Journal.ts"
+import { Pairing, PairingState } from "../../../../src/services/tab/Pairing.ts"
 import type { Classroom } from "./Classroom.ts"
 
 type Runner = <A, E>(
@@ -26,6 +27,7 @@ export const startProcess = ({ game, internet, link, world }: Classroom): Promis
     Layer.provide([
       ClusterConfig.layer({ ...tabSettings, invitation: Link.parse(link!).invitation, guest: true }),
       CurrentGame.layer(game),
+      Layer.succeed(Pairing, new PairingState(null)),
       Layer.succeed(Journal, noJournal),
       Layer.succeed(NodeIdentity, { ...identity, acceptedBefore: null, accept: () => Effect.void })
     ])

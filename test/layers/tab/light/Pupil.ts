@@ -41,6 +41,7 @@ export class Pupil<G extends AnyGame = AnyGame> {
   absence: Absence | null = null
   /** Why `host` has rejected. */
   error: ClientError | null = null
+  isBlocked = false
   firstSeat: number | null = null
   /** Counts the promotions and demotions of tabs that had a room. */
   roleChanges = 0
@@ -90,6 +91,22 @@ export class Pupil<G extends AnyGame = AnyGame> {
       ({ message, reason }: ClientError) => settle(reason === "unknown" ? reason : "refused", message)
     )
     return note
+  }
+
+  continueWithout() {
+    this.log("* continues without the others")
+    this.absence!.continueWithout()
+  }
+
+  /** Only the page stops, as in `confirm()`. Returns a function that ends this. */
+  block() {
+    this.log("* is blocked")
+    this.isBlocked = true
+    this.tab.main.freeze(false)
+    return () => {
+      this.isBlocked = false
+      this.tab.main.thaw()
+    }
   }
 
   hide() {

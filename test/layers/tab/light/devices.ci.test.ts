@@ -56,6 +56,7 @@ it("a light client loads the engine after its first view, retries, and takes ove
     await classroom.world.sleep(5_000)
     guest.tab.load = Effect.fail({ detail: "Not found" })
     founder!.close()
+    await classroom.choose()
     await classroom.settle(1)
     await classroom.act()
     await classroom.check({ mayLose: true })

@@ -16,18 +16,6 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     caughtBy: /is used twice/
   },
   {
-    lacks: "a returning replica's wait for light clients",
-    edits: [edit("layers/tab/Company.ts", "lastSeen.peersOf(cards(),", "lastSeen.peersOf([],")],
-    scenario: "the replica returns before the light client that played on",
-    caughtBy: /until P1 waits for P2/
-  },
-  {
-    lacks: "an only replica stepping down after a freeze",
-    edits: [edit("core/election/bully/Verification.ts", "draft.moment.hadLightClients?.()", "false")],
-    scenario: "the only replica wakes after its client has played on and left",
-    caughtBy: /until P1 waits for P2/
-  },
-  {
     lacks: "the precedence of continued play over an abandoned log",
     edits: [edit("core/replication/ColdStart.ts", "ticks > 0 &&", "false &&")],
     scenario: "an abandoned log returns with its heir",

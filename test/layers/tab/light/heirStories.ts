@@ -39,6 +39,7 @@ const abandon = async (c: Classroom) => {
   await c.act()
   await c.world.sleep(2_900)
   crash(replicas)
+  await c.choose()
   await c.settle()
   await c.act()
   crash(lights)
@@ -52,6 +53,7 @@ export const stories = {
     await c.act(lights.slice(0, 1))
     await c.world.sleep(700)
     crash(replicas)
+    await c.choose()
     await c.settle(undefined, 12_000)
     await c.settle(3)
     await keepsEveryNote(c)
@@ -68,6 +70,7 @@ export const stories = {
     const note = lights[0]!.act()
     while (note.state === "pending") await c.world.sleep(1)
     crash(replicas)
+    await c.choose()
     await c.settle()
     await c.act()
     await c.world.sleep(1_000)
@@ -82,6 +85,7 @@ export const stories = {
     const epoch = epochOf(c)
     crash(replicas.filter(({ isAwake }) => isAwake))
     heal()
+    await c.choose()
     await keepsEveryNote(c)
     assert(epochOf(c) > epoch, `Epoch ${epochOf(c)} is used twice.`)
   }],
@@ -97,19 +101,20 @@ export const stories = {
     await c.check()
     assert.equal(epochOf(c), epoch)
   }],
-  "the replica returns before the light client that played on": [{ replicas: 1 }, async (c) => {
+  "the light clients wait for the only replica": [{ replicas: 1 }, async (c) => {
     const { lights, replicas } = await gather(c, 2)
+    await c.act()
     crash(replicas)
-    await keepsEveryNote(c)
-    crash(lights)
+    await awaits(c, lights[0]!, replicas)
     reopen(replicas)
-    await awaits(c, replicas[0]!, lights)
-    reopen(lights)
-    await keepsEveryNote(c)
+    await c.settle()
+    await c.act()
+    await c.check()
   }],
   "the last to leave was a light client": [{ replicas: 2 }, async (c) => {
     const { lights, replicas } = await gather(c, 3)
     crash(replicas)
+    await c.choose()
     await keepsEveryNote(c)
     crash(lights)
     reopen(lights)
@@ -135,19 +140,10 @@ export const stories = {
     reopen(replicas)
     await keepsEveryNote(c)
   }],
-  "the only replica wakes after its client has played on and left": [{ replicas: 1 }, async (c) => {
-    const { lights, replicas: [sleeper] } = await gather(c, 2)
-    sleeper!.freeze()
-    await keepsEveryNote(c)
-    crash(lights)
-    sleeper!.thaw()
-    await awaits(c, sleeper!, lights)
-    reopen(lights)
-    await keepsEveryNote(c)
-  }],
   "the replicas wake while their clients play on": [{ replicas: 3 }, async (c) => {
     const { replicas } = await gather(c, 5)
     for (const pupil of replicas) pupil.freeze()
+    await c.choose()
     await keepsEveryNote(c)
     for (const pupil of replicas) pupil.thaw()
     await c.world.sleep(10_000)
@@ -177,6 +173,7 @@ export const stories = {
     const few = [c.host!, lights[0]!]
     const heal = c.cut(few)
     await c.world.sleep(15_000)
+    c.awake.find(({ absence }) => absence !== null)!.continueWithout()
     await c.until("both sides play", () => c.replicas.length === 4 && c.awake.every(({ isPlaying }) => isPlaying))
     // The smaller side gets the longer log.
     for (let round = 0; round < 30; round++) await c.act(few)

@@ -51,6 +51,7 @@ it("replaces a damaged checkpoint from a replica", () =>
     await keepsEveryNote(c)
     assert.deepEqual<object>(entryOf(pupil, "checkpoint-aside"), altered)
     crash(c.replicas)
+    await c.choose()
     await keepsEveryNote(c)
   }))
 
@@ -101,6 +102,7 @@ it("sends no checkpoint while nothing changes, and offers the match on the start
     await c.world.sleep(30_000)
     assert(before !== undefined && entryOf(pupil) === before)
     crash(c.replicas)
+    await c.choose()
     await c.check()
     assert.isNotNull(pupil.browser.local.getItem(`${pupil.tab.slot}:match`))
   }))
@@ -118,6 +120,7 @@ slow(it)("continues a state that takes many messages", () => {
     await c.world.sleep(1_000)
     assert.isAbove(entryOf(lights[0]!).bytes, 300_000)
     crash(replicas)
+    await c.choose()
     await keepsEveryNote(c)
   })
 }, 120_000)

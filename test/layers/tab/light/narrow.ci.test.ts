@@ -37,7 +37,8 @@ it("a replica that falls behind loses its light clients, and then its role", () 
     await classroom.join(7)
     await world.sleep(10_000)
     const nodeOf = ({ room }: typeof classroom.pupils[number]) => room!.connection.node
-    const slow = classroom.replicas.find((one) =>
+    // The second replica is the partner, for which the host would wait.
+    const slow = classroom.replicas.findLast((one) =>
       !one.isHost && classroom.lights.some(({ room }) => room!.connection.servedBy === nodeOf(one))
     )!
     const freshness = new Freshness(world)
@@ -58,9 +59,10 @@ it("a replica that falls behind loses its light clients, and then its role", () 
     assert.lengthOf(classroom.replicas, 3)
   }))
 
-const keepActing = async (classroom: Classroom, seconds: number) => {
+/** The `narrow` pupil acts only while it plays. The others also act during a failover. */
+const keepActing = async (classroom: Classroom, seconds: number, narrow: unknown) => {
   for (let second = 0; second < seconds; second++) {
-    for (const pupil of classroom.awake) if (pupil.isPlaying) pupil.act()
+    for (const pupil of classroom.awake) if (pupil !== narrow || pupil.isPlaying) pupil.act()
     await classroom.world.sleep(1_000)
   }
 }
@@ -70,7 +72,7 @@ const choke = async (classroom: Classroom, role: "host" | "follower", bytesPerMs
   await classroom.world.sleep(12_000)
   const narrow = classroom.replicas.find(({ isHost }) => isHost === (role === "host"))!
   narrow.tab.narrow(bytesPerMs)
-  await keepActing(classroom, seconds)
+  await keepActing(classroom, seconds, narrow)
   return narrow
 }
 
@@ -147,7 +149,7 @@ it.each([["close", 4, 2], ["crash", 4, 3], ["close", 6, 6], ["close", 9, 10], ["
       await classroom.join(3)
       const narrow = await choke(classroom, "host", bytesPerMs, 15)
       classroom.replicas.find((one) => one !== narrow)!.close(how)
-      await keepActing(classroom, 25)
+      await keepActing(classroom, 25, narrow)
       narrow.tab.narrow(Infinity)
       await classroom.check()
     })

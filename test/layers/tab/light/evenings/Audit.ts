@@ -9,33 +9,37 @@ export type Player = Pupil<typeof ledgerGame>
 const checkEveryMs = 50
 /** A tab plays within this long, unless it has told its player whom it waits for. */
 const stuckMs = 30_000
-/** A new replica holds the match after it has played for this long. */
-const syncMs = 500
 
 interface Record {
   readonly witness: Witness
   playedAtMs: number
   stuckForMs: number
-  replicaForMs: number
-  /** Whether the tab has played since it was opened or frozen, and so may not wait for anybody. */
+  /** Whether the tab has played since it was opened or frozen, and so waits only for members of the pair. */
   isPresent: boolean
 }
 
 export class Audit {
   finding: string | null = null
   private readonly risks = new Risks()
+  private hostedAtMs = 0
   private readonly records = new Map<Player, Record>()
   private readonly firstShownMs = new Map<number, number>()
 
   constructor(private readonly classroom: Classroom) {
+    let apartAtMs = 0
     const look = () => {
-      for (const player of classroom.awake) this.look(player, checkEveryMs)
+      const { awake, host, pupils, world } = classroom
+      for (const player of awake) this.look(player, checkEveryMs)
+      const isWhole = pupils.every(({ isPlaying, room }) =>
+        isPlaying && room!.connection.host === host?.room!.connection.node
+      )
+      if (!isWhole) apartAtMs = world.nowMs
+      else if (world.nowMs - apartAtMs >= toldWithinMs) this.risks.met(world.nowMs)
       classroom.world.after(checkEveryMs, look)
     }
     look()
   }
 
-  /** The tabs that must continue by themselves, whoever else stops. */
   get present() {
     return this.classroom.awake.filter((player) => this.recordOf(player).isPresent)
   }
@@ -59,20 +63,16 @@ export class Audit {
 
   /** Call this just before a tab closes, crashes or freezes. */
   stopping(player: Player) {
-    const { replicas, world } = this.classroom
     this.look(player, 0)
-    const { isPresent, replicaForMs } = this.recordOf(player)
-    Object.assign(this.recordOf(player), { stuckForMs: 0, replicaForMs: 0, isPresent: false })
-    if (!isPresent) return
-    const holders = replicas.filter((one) => this.recordOf(one).replicaForMs >= syncMs).length
-    if (replicaForMs < syncMs) this.risks.lightStopped(world.nowMs)
-    if (player.role === "replica") this.risks.stopped({ atMs: world.nowMs, wasHost: player.isHost, holders })
-    if (this.present.length === 0) this.risks.allStopped()
+    Object.assign(this.recordOf(player), { stuckForMs: 0, isPresent: false })
   }
 
   /** Call this when a player continues without the others. */
-  choosing(player: Player) {
-    this.risks.chose(this.classroom.world.nowMs, this.recordOf(player).playedAtMs, this.records.size)
+  choosing() {
+    this.risks.chose(
+      Math.min(this.hostedAtMs, ...this.classroom.awake.map((one) => this.recordOf(one).playedAtMs || Infinity)),
+      this.records.size
+    )
   }
 
   /** With everybody back, the party must come to rest with this many replicas. */
@@ -108,20 +108,17 @@ export class Audit {
   }
 
   private look(player: Player, passedMs: number) {
-    const { absence, error, name, notes, role, rollbacks, room, status } = player
+    const { absence, error, name, notes, rollbacks, room, status } = player
     const [record, atMs] = [this.recordOf(player), this.classroom.world.nowMs]
     if (error ?? status?.failure) this.fail("playable", `${name} has stopped: ${error ?? status?.failure}`)
-    if (role === "light") record.replicaForMs = 0
-    if (player.isHost) this.risks.hostedAtMs = atMs
-    if (player.isHost && record.replicaForMs >= syncMs) this.risks.sharedAtMs = atMs
+    if (player.isHost) this.hostedAtMs = atMs
     if (player.isPlaying) {
       Object.assign(record, { playedAtMs: atMs, stuckForMs: 0, isPresent: true })
-      if (role === "replica") record.replicaForMs += passedMs
       const sight = { atMs, ledger: room!.view.notes, seat: room!.seat, sent: notes, notices: rollbacks.length }
       return record.witness.saw(sight, passedMs)
     }
     const isExplained = absence !== null || status?.stage === "nobody" || record.playedAtMs === 0
-    if (!record.isPresent && isExplained && this.classroom.host === undefined) return
+    if (isExplained && this.classroom.host === undefined) return
     if ((record.stuckForMs += passedMs) > stuckMs) this.fail("playable", `${player} is stuck`)
   }
 
@@ -129,7 +126,7 @@ export class Audit {
     if (!this.records.has(player)) {
       const fail = (promise: string, detail: string) => this.fail(promise, `${player.name} ${detail}`)
       const witness = new Witness(this.risks, this.firstShownMs, fail)
-      this.records.set(player, { witness, playedAtMs: 0, stuckForMs: 0, replicaForMs: 0, isPresent: false })
+      this.records.set(player, { witness, playedAtMs: 0, stuckForMs: 0, isPresent: false })
     }
     return this.records.get(player)!
   }

@@ -11,7 +11,7 @@ export const planOf = (seed: number) => ({
   isTicking: seed % 7 === 3,
   isMeet: seed % 3 === 1,
   /** Whether players may continue without the ones that they wait for. */
-  isHasty: seed % 11 === 6,
+  isHasty: seed % 11 % 4 === 2,
   /** Whether all replicas may also freeze together, and a tab may crash just as it is promoted. */
   isRough: seed % 200 > 100,
   events: 12
@@ -39,11 +39,22 @@ export class Evening {
     player[how]()
   }
 
-  /** Waits until the remaining tabs have a host. The audit notices if they never get one. */
-  async takeover() {
-    const { audit, classroom } = this
+  /** If a player is asked, the player continues without the others. */
+  choose() {
+    const asked = this.classroom.awake.find(({ absence }) => absence !== null)
+    if (asked === undefined) return
+    this.audit.choosing()
+    this.causes += this.plan.replicas
+    asked.continueWithout()
+  }
+
+  /** Waits until the remaining tabs have a host, by a player's choice if necessary. The audit notices if they never get one. */
+  async takeover(stepMs = 50) {
+    const { audit, classroom, classroom: { world } } = this
     const isOver = () => audit.finding !== null || audit.present.length === 0 || classroom.host !== undefined
-    await classroom.world.until(isOver, 60_000)
+    await world.until(() => isOver() || classroom.isAsking, 60_000)
+    if (!isOver()) this.choose()
+    for (const endMs = world.nowMs + 60_000; !isOver() && world.nowMs < endMs;) await world.sleep(stepMs)
   }
 
   async playRandomly() {
@@ -57,12 +68,7 @@ export class Evening {
       await world.sleep(chance.between(0, 250))
       await this.happen(chance.weighted<keyof typeof weights>(weights))
       await world.sleep(chance.happens(0.3) ? chance.between(0, 500) : chance.between(500, 4_000))
-      const asked = classroom.awake.find(({ absence }) => absence !== null)
-      if (!plan.isHasty || asked === undefined) continue
-      world.log(`${asked.name}: * continues without the others`)
-      audit.choosing(asked)
-      this.causes += plan.replicas
-      asked.absence!.continueWithout()
+      if (plan.isHasty) this.choose()
     }
     await this.admit(plan.tabs)
   }
@@ -97,7 +103,7 @@ export class Evening {
   }
 
   private async wipeOut() {
-    const { chance, classroom, plan: { isRough } } = this
+    const { chance, classroom, plan: { isHasty, isRough } } = this
     for (const replica of classroom.replicas) {
       if (isRough && chance.happens(0.4)) this.freeze(replica)
       else this.stop(replica, chance.happens(0.8) ? "crash" : "close")
@@ -107,7 +113,7 @@ export class Evening {
       await classroom.world.sleep(chance.between(0, 600))
       for (const successor of classroom.replicas.slice(0, 1)) this.stop(successor, "crash")
     }
-    if (chance.happens(0.7)) await this.takeover()
+    if (isHasty && chance.happens(0.7)) await this.takeover()
   }
 
   private admit(count: number) {

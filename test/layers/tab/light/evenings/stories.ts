@@ -16,7 +16,7 @@ const loseSuccessor = (isReplicaBack: boolean, hostsForMs = 100): Story => async
   await classroom.join(1)
   const { replicas } = classroom
   for (const replica of replicas) evening.stop(replica, "crash")
-  while (classroom.host === undefined && evening.audit.finding === null) await world.sleep(2)
+  await evening.takeover(2)
   if (evening.audit.finding !== null) return
   await world.sleep(hostsForMs)
   evening.stop(classroom.host!, "crash")

@@ -1,10 +1,10 @@
 /** The oracle itself, on histories that are written by hand. */
 import { assert, it } from "vitest"
 import type { Note } from "../Pupil.ts"
-import { Risks, type Stop } from "./Risks.ts"
+import { Risks } from "./Risks.ts"
 import { type Sight, Witness } from "./Witness.ts"
 
-type Step = Partial<Sight> | Omit<Stop, "atMs"> | "wait"
+type Step = Partial<Sight> | "choice" | "met" | "wait"
 
 /** The player has long had seat 1 and note 1, and has just seen note 2. Returns the broken promises. */
 const judge = (steps: ReadonlyArray<Step>) => {
@@ -14,13 +14,13 @@ const judge = (steps: ReadonlyArray<Step>) => {
   const see = (change: Partial<Sight>) => witness.saw(sight = { ...sight, ...change, atMs: sight.atMs + 100 }, 100)
   for (const step of ["wait", { ledger: [1, 2] }, ...steps, "wait"] satisfies Array<Step>) {
     if (step === "wait") Array.from({ length: 100 }, () => see({}))
-    else if ("holders" in step) risks.stopped({ ...step, atMs: sight.atMs })
+    else if (step === "choice") risks.chose(sight.atMs, 2)
+    else if (step === "met") risks.met(sight.atMs)
     else see(step)
   }
   return [...broken].join()
 }
 
-const [host, second, last] = [2, 1, 0].map((holders) => ({ holders, wasHost: holders === 2 })) as [Step, Step, Step]
 const toldLoss = { ledger: [1], notices: 1 }
 const result = (number: number, state: Note["state"]) => ({ sent: [{ number, state, settledAtMs: 10_000 }] })
 
@@ -29,15 +29,19 @@ it.each<[string, Array<Step>, string]>([
   ["a refused note that was applied", [result(2, "refused")], "exactly once"],
   ["a confirmed note that never shows", [result(3, "confirmed")], "kept,told"],
   ["another order", [{ ledger: [2, 1] }], "kept"],
-  ["a loss with the host alone", [host, toldLoss], "no false notice,kept"],
-  ["a loss with two replicas", [host, second, toldLoss], ""],
-  ["a loss of older play with two replicas", [{}, {}, {}, host, second, toldLoss], "kept"],
-  ["the same with all replicas", [{}, {}, {}, host, second, last, toldLoss], ""],
-  ["a loss of play in the checkpoint", ["wait", last, toldLoss], "kept"],
-  ["a loss of later play", [last, {}, {}, { ledger: [1, 2, 3] }, { ledger: [1, 2], notices: 1 }], "kept"],
-  ["a silent loss", [last, { ledger: [1] }], "told"],
-  ["a repeated notice", [last, toldLoss, { notices: 2 }], "no false notice"],
-  ["a notice long after the fault", [last, "wait", { notices: 1 }], "no false notice"],
-  ["another seat", [last, { seat: 2 }], "seated"],
+  ["a loss without a choice", [toldLoss], "no false notice,kept"],
+  ["a loss after a choice", ["choice", toldLoss], ""],
+  ["a loss of play in the checkpoint", ["wait", "choice", toldLoss], "kept"],
+  ["a loss of play after the sides have met", [
+    "choice",
+    "met",
+    {},
+    { ledger: [1, 2, 3] },
+    { ledger: [1, 2], notices: 1 }
+  ], "kept"],
+  ["a silent loss", ["choice", { ledger: [1] }], "told"],
+  ["a repeated notice", ["choice", toldLoss, "met", { notices: 2 }], "no false notice"],
+  ["a notice long after the choice", ["choice", "met", "wait", { notices: 1 }], "no false notice"],
+  ["another seat", ["choice", { seat: 2 }], "seated"],
   ["no seat", [{ seat: null }], "seated"]
 ])("judges %s", (_, steps, broken) => assert.equal(judge(steps), broken))

@@ -1,5 +1,5 @@
 /*
- * Who may continue a match between tabs (src/core/pair). No step is ever forced, which covers every cut, freeze and delay.
+ * Who may continue a match between tabs (src/core/tab/pair). No step is ever forced, which covers every cut, freeze and delay.
  * The witness may forget a pair at any time, as it does when it restarts. A player's choice is left out, because it may lose moves.
  *
  * Here e numbers the pairs, and EPOCHS is how many can be created. FAULTS limits the tabs that close or crash.

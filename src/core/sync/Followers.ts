@@ -51,7 +51,7 @@ export class Followers {
   private turn = 0
   /** Until when a host without followers shows nothing, because it may have lost its own network. */
   cutOffUntilMs = -Infinity
-  /** Between tabs, the follower that must hold whatever is shown. A host that is `barred` shows nothing (see `core/pair`). */
+  /** Between tabs, the follower that must hold whatever is shown. A host that is `barred` shows nothing (see `core/tab/pair`). */
   partner: PeerId | "barred" | null = null
 
   /** `isStoring`: whether the host itself counts towards a majority. */

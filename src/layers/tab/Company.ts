@@ -4,10 +4,10 @@
  */
 import { Context, Effect, Layer, Schema, type Scope } from "effect"
 import { isRelated } from "../../core/host/RulesId.ts"
-import * as Absent from "../../core/pair/Absent.ts"
 import { UsedEpochs } from "../../core/tab/checkpoints/UsedEpochs.ts"
 import { connectMs } from "../../core/tab/Joining.ts"
 import { LastSeenPeers, type Peer, unknownPeer } from "../../core/tab/LastSeenPeers.ts"
+import * as Absent from "../../core/tab/pair/Absent.ts"
 import { usualReplicas } from "../../core/tab/ReplicaCount.ts"
 import type { Linked } from "../../core/tab/Settings.ts"
 import { awaitsMax, type Card } from "../../protocol/Card.ts"

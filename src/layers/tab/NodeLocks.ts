@@ -1,16 +1,20 @@
 /** Lets the nodes in one browser tell that another has died. Each holds a Web Lock while it runs. */
 import { Effect } from "effect"
 import type { PeerId } from "../../protocol/Ids.ts"
+import { background } from "../../services/node/Supervisor.ts"
 import type { NodeLocks } from "../../services/tab/Pairing.ts"
 
 const nameOf = (id: PeerId): string => `hostless-running-${id}`
 
 export const over = (locks: LockManager): NodeLocks => ({
   hold: (self) =>
-    Effect.forkScoped(Effect.ignore(Effect.tryPromise((signal) =>
-      // A suspended tab that has lost this node to another may still hold its lock.
-      locks.request(nameOf(self), { steal: true }, () => new Promise((end) => signal.addEventListener("abort", end)))
-    ))),
+    background(
+      "the node's lock",
+      Effect.ignore(Effect.tryPromise((signal) =>
+        // A suspended tab that has lost this node to another may still hold its lock.
+        locks.request(nameOf(self), { steal: true }, () => new Promise((end) => signal.addEventListener("abort", end)))
+      ))
+    ),
   death: (peer) =>
     Effect.tryPromise(() => locks.query()).pipe(
       Effect.filterOrFail(({ held = [] }) => held.some(({ name }) => name === nameOf(peer))),

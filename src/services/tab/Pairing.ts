@@ -1,4 +1,4 @@
-/** What the parts of a node share about its pair (see `core/pair/Member`). They are built separately, and each sets its own. */
+/** What the parts of a node share about its pair (see `core/tab/pair/Member`). They are built separately, and each sets its own. */
 import { Context, Effect, type Scope } from "effect"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { Membership, WitnessRequest } from "../../protocol/Pair.ts"

@@ -4,9 +4,9 @@
  */
 import type { FromServer, ToServer } from "../../../protocol/MeetFrames.ts"
 import type { FrameQuota } from "../../../protocol/Routes.ts"
-import type { Witness } from "../../pair/Witness.ts"
 import { SourceBuckets } from "../admission/SourceBuckets.ts"
 import { TokenBucket } from "../admission/TokenBucket.ts"
+import type { Witness } from "../Witness.ts"
 import { HourlyQuota, SharedQuota } from "./HourlyQuota.ts"
 
 /** One address may use this many rooms' quotas. */

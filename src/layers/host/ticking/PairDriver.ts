@@ -1,8 +1,8 @@
-/** Runs `core/pair/Member` in an engine. */
+/** Runs `core/tab/pair/Member` in an engine. */
 import { Effect, Encoding, FiberHandle, Mailbox } from "effect"
 import { areNarrow } from "../../../core/election/health/Congestion.ts"
-import { Member, type Output, type Situation } from "../../../core/pair/Member.ts"
 import { rankOf } from "../../../core/tab/HostChoice.ts"
+import { Member, type Output, type Situation } from "../../../core/tab/pair/Member.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
 import { equals, ref } from "../../../protocol/Reign.ts"
 import type { ElectionService } from "../../../services/Election.ts"

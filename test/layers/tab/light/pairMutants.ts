@@ -8,13 +8,13 @@ const caughtBy = /is lost|was told of a loss/
 export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "a member's wait for the grant",
-    edits: [edit("core/pair/Member.ts", "this.tellWitness(\"ask\", pair, bond)", "this.beAlone()")],
+    edits: [edit("core/tab/pair/Member.ts", "this.tellWitness(\"ask\", pair, bond)", "this.beAlone()")],
     scenario,
     caughtBy
   },
   {
     lacks: "the witness granting only once",
-    edits: [edit("core/pair/Witness.ts", "entry.grantedTo ??= secret", "entry.grantedTo = secret")],
+    edits: [edit("core/network/Witness.ts", "entry.grantedTo ??= secret", "entry.grantedTo = secret")],
     scenario,
     caughtBy
   },

@@ -1,6 +1,6 @@
 /** Whom a tab without a host is waiting for. Only its player can end that wait without them. */
-import type { PeerId } from "../../protocol/Ids.ts"
-import { type Peer, unknownPeer } from "../tab/LastSeenPeers.ts"
+import type { PeerId } from "../../../protocol/Ids.ts"
+import { type Peer, unknownPeer } from "../LastSeenPeers.ts"
 
 /** By then, members that are present would have agreed on a host. */
 const deadlockMs = 12_000

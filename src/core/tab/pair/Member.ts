@@ -3,9 +3,9 @@
  * becomes the sole one by the other's stored consent, by its goodbye or by the witness's grant, and any node by a player's
  * choice. It has no clock or I/O. Times are in milliseconds, and `model/pair.pml` has the same rules.
  */
-import type { PeerId } from "../../protocol/Ids.ts"
-import type { Membership, PairMessage, WitnessRequest } from "../../protocol/Pair.ts"
-import { equals, type ReignRef } from "../../protocol/Reign.ts"
+import type { PeerId } from "../../../protocol/Ids.ts"
+import type { Membership, PairMessage, WitnessRequest } from "../../../protocol/Pair.ts"
+import { equals, type ReignRef } from "../../../protocol/Reign.ts"
 
 /** What the node knows when a step is taken. */
 export interface Situation {

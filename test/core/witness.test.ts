@@ -1,5 +1,5 @@
 import { assert, it } from "vitest"
-import { keptMs, pairsPerAddressMax, Witness } from "../../../src/core/pair/Witness.ts"
+import { keptMs, pairsPerAddressMax, Witness } from "../../src/core/network/Witness.ts"
 
 const source = { topic: "topic", address: "192.0.2.1" }
 

@@ -263,6 +263,8 @@ export class NodeInTab implements Owner {
     const invitation = Invitation.create()
     const answer = await this.order({ path: "api/party/move", body: Redacted.value(invitation) })
     if (!answer.isDone) return answer
+    // Play goes on until the others restart too.
+    await sleep(this.page.clock, confirmMs)
     await this.restart({ invitation, match: "" }, "move")
     await this.order({ path: "api/members/unlock", body: "" })
     return answer
@@ -329,7 +331,7 @@ export class NodeInTab implements Owner {
     this.place = { invitation, match: slot.match }
     this.link = Link.show(page, { ...this.place, inviter: this.inviter }, before)
     try {
-      this.run = new NodeRun(this, this.worker(), this.place, slot)
+      this.run = new NodeRun(this, this.worker(), this.place, slot, typeof how === "object")
     } catch (error) {
       slot.release()
       throw error

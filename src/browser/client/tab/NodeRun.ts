@@ -2,6 +2,7 @@
 import { Redacted } from "effect"
 import type { Facts } from "../../../core/tab/Joining.ts"
 import { Matches, type Own } from "../../../core/tab/Matches.ts"
+import { listenMsAfter } from "../../../core/tab/Settings.ts"
 import * as Invitation from "../../../protocol/Invitation.ts"
 import { clusterOf, type Place } from "../../../protocol/InvitationLink.ts"
 import { listen } from "../../../protocol/PagePorts.ts"
@@ -43,8 +44,16 @@ export class NodeRun {
   private isStopping = false
   private readonly signposts: Topic.Topic<Signpost>
 
-  constructor(private readonly owner: Owner, private readonly worker: Worker, place: Place, readonly slot: Slot) {
-    const { page, settings: { replicas, timeouts, ...servers }, visitor } = owner
+  constructor(
+    private readonly owner: Owner,
+    private readonly worker: Worker,
+    place: Place,
+    readonly slot: Slot,
+    hasMoved: boolean
+  ) {
+    const { page, settings: { replicas, timeouts: usual, ...servers }, visitor } = owner
+    // Nobody can be hosting on a link that has just been made.
+    const timeouts = hasMoved ? { listenMs: listenMsAfter.never, ...usual } : usual
     const { signal } = this.running
     this.hostedAtMs = page.clock.nowMs()
     this.matches = new Matches(place.match, randomToken(), page.clock.dateMs())

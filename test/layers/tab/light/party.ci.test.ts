@@ -249,3 +249,22 @@ describe("a party with light clients", () => {
     })
   })
 })
+
+it.each([2, 3, 5])(
+  "a move to a new link pauses the play of %i tabs only briefly",
+  (count) =>
+    inClassroom({ isMeet: true }, async (c) => {
+      const [ada] = await c.join(count) as [Pupil]
+      await c.world.sleep(3_000)
+      const [moving, beganMs] = [nodeOf(ada).move(), c.world.nowMs]
+      let longestMs = 0
+      while (c.world.nowMs < beganMs + 12_000) {
+        const sentAtMs = c.world.nowMs
+        await c.act()
+        longestMs = Math.max(longestMs, c.world.nowMs - sentAtMs)
+      }
+      assert.equal((await moving).text, "[]")
+      await c.check()
+      assert(longestMs < 2_500, `Play paused for ${longestMs} ms.`)
+    })
+)

@@ -266,7 +266,10 @@ export class RuleRunner {
   private marked(proposal: Proposal): Proposal {
     const first = proposal.drafts[0]
     if (first?._tag !== "opened" && first?._tag !== "reigned") return proposal
-    const named = { ...first, isTried: true, rules: this.deps.rules, dateMs: this.policy().atMs } as const
+    // The `timed` event that follows dates such a room, and must see that its timers were set to run at their dates.
+    const keepsDates = proposal.state?.dated === undefined && proposal.state?.time?.deadlineMs != null
+    const date = keepsDates && first._tag === "reigned" ? {} : { dateMs: this.policy().atMs }
+    const named = { ...first, isTried: true, rules: this.deps.rules, ...date } as const
     return { ...proposal, drafts: [named, ...proposal.drafts.slice(1)] }
   }
 

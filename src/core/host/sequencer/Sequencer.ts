@@ -143,7 +143,8 @@ export class Sequencer {
   /** The outages since the room's last event, or null if they affect none of its timers. */
   private outagesOf(state: Room.RoomState, nowMs: number, dueMs: number): Outages | null {
     const { deadlineMs, elapsedMs, originMs } = state.time!
-    if (deadlineMs === null || originMs === null) return null
+    // A room that 0.6.0 or earlier has stored could not ask for `keepsDate`.
+    if (deadlineMs === null || originMs === null || state.dated === undefined) return null
     if (this.outages === null) return dueMs - originMs - elapsedMs > gapMinMs && hasPlayers(state) ? [[0, nowMs]] : null
     const recent = this.outages.past().filter(([, untilMs]) => untilMs > originMs + elapsedMs)
     if (recent.length === 0 || postponed(state, recent, nowMs) === state) return null

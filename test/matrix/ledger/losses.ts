@@ -75,8 +75,14 @@ const hasLostMajority = (moments: ReadonlyArray<Moment>): boolean => {
 }
 
 /** Between tabs: whether every browser that may have held a move has been wiped. No story lets a player continue alone. */
-const hasLostCopies = (moments: ReadonlyArray<Moment>): boolean =>
-  moments[0]!.up.every((node) => moments.some(({ entry }) => entry.type === "wipe" && entry.node === node))
+const hasLostCopies = (moments: ReadonlyArray<Moment>): boolean => {
+  const holders = new Set(moments[0]!.up)
+  return moments.some(({ entry, up }) => {
+    if (entry.type === "settled") up.forEach((node) => holders.add(node))
+    if (entry.type === "wipe") holders.delete(entry.node)
+    return holders.size === 0
+  })
+}
 
 /** Whether faults right after a move have reached all of its copies. */
 const wasTooRecent = (mode: Mode, recent: ReadonlyArray<Moment>): boolean => {

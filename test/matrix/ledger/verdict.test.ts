@@ -97,7 +97,7 @@ it.each<[string, Steps, string]>([
 ])("judges %s", (_, steps, kinds) => assert.equal(kindsOf("Raft", steps), kinds))
 
 describe("even with a notice, only some modes may lose a move", () => {
-  const withoutMajority: Array<Way> = ["LAN", "servers", "broker", "tabs"]
+  const withoutMajority: Array<Way> = ["LAN", "servers", "broker"]
   const voters: Array<Way> = ["quorum", "Raft", "committed", "committed tabs"]
 
   it.each<[string, Steps, ReadonlyArray<Way>]>([
@@ -119,10 +119,10 @@ describe("even with a notice, only some modes may lose a move", () => {
     ["long before all lose power", [a, 200, cutPower("ABC")], ["LAN"]],
     ["before wipes, one at a time", [a, 200, wipe("A"), settled, wipe("B"), settled, wipe("C")], []],
     ["before a majority is wiped", [a, 200, wipe("AB")], voters],
-    ["before all are wiped", [a, 200, wipe("ABC")], [...withoutMajority, ...voters]],
+    ["before all are wiped", [a, 200, wipe("ABC")], [...withoutMajority, "tabs", ...voters]],
     ["after all were wiped", [wipe("ABC"), settled, a], []],
     ["when a stale node runs alone", [kill("A"), a, stop("BC"), start("A"), 5_000, start("BC")], withoutMajority],
-    ["when the last node of a rolling restart is wiped", [stop("AB"), a, 200, wipe("C")], withoutMajority],
+    ["when the last node of a rolling restart is wiped", [stop("AB"), a, 200, wipe("C")], [...withoutMajority, "tabs"]],
     ["before faults that follow its loss", [a, vanished, 200, wipe("ABC")], []]
   ])("%s", (_, steps, allowed) => {
     for (const way of ways) {

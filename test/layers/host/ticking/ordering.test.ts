@@ -41,6 +41,7 @@ const host = () => {
     ruleRunner,
     tipOf,
     deploying: {},
+    pair: null,
     isOpaque: () => false,
     isClosed: () => false
   }

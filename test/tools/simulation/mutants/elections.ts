@@ -114,7 +114,7 @@ export const elections: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "claiming after two elections that a higher node only answers",
     edits: [
-      edit("core/election/bully/Claiming.ts", "if (higher.length === 0 || isOverdue)", "if (higher.length === 0)")
+      edit("core/election/bully/Claiming.ts", " || isOverdue ||", " ||")
     ],
     // B wakes in time to answer each of A's elections, but a stall interrupts its own claim.
     scenario: {

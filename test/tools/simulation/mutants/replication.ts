@@ -101,8 +101,8 @@ export const replication: ReadonlyArray<Mutant<Scenario | CatchUp | Rule>> = [
     edits: [
       edit(
         "core/sync/Sync.ts",
-        "const waits = awaited(state, context).some((peer) => counts(state, peer) && !state.answers.has(peer))",
-        "const waits = awaited(state, context).length < 0"
+        "if (waits && !isLate(sinceMs)",
+        "if (false && !isLate(sinceMs)"
       )
     ],
     scenario: unevenFollowers,

@@ -114,12 +114,18 @@ const make = Effect.gen(function*() {
   const isChosen = (): boolean =>
     chosenAtMs !== null || cards().some(({ hasChosen }) => hasChosen) ||
     (members.length > 0 && !members.some(mayReturn))
+  let missedAtMs = -Infinity
+  const absentMembers = (peers: Nodes): ReadonlyArray<PeerId> => {
+    const absent = Absent.absentOf(self, members, peers, Math.min(hostlessMs(), monotonicMs() - missedAtMs))
+    if (absent.some((id) => id !== unknownPeer)) missedAtMs = monotonicMs()
+    return absent
+  }
   const missingOf = (peers: Nodes): ReadonlyArray<PeerId> =>
     !hasPair()
       ? lastSeen.missing(peers)
       : hostlessSinceMs === null || pairing!.mayHost() || isChosen()
       ? []
-      : Absent.absentOf(self, members, peers, hostlessMs())
+      : absentMembers(peers)
   const absentOf = (peers: Nodes): ReadonlyArray<PeerId> =>
     (hasPair() ? missingOf(peers) : isChosen() ? [] : lastSeen.absent(peers)).filter(mayReturn)
   const isConnecting = (): boolean =>

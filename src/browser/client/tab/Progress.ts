@@ -112,7 +112,7 @@ export class Progress {
       migrationFailure: facts.migrationFailure,
       isReconnecting,
       ...(facts.isWeak === true && { isWeak: true }),
-      ...(this.hasPlayed && this.isCutOff(facts) && { isCutOff: true }),
+      ...(this.hasPlayed && !hasHost && this.isCutOff(facts) && { isCutOff: true }),
       ...(this.isSecond && { isSecondTab: true }),
       failure: null,
       isSaved: run.isSaved && this.page.durable.isSaved,

@@ -54,7 +54,7 @@ export interface TabStatus {
   readonly isReconnecting?: boolean
   /** Apps read it from `connection.isWeak`. @internal */
   readonly isWeak?: true
-  /** Set while the tab reaches neither the meeting server nor any of its other players. */
+  /** Set while the tab waits, and reaches neither the meeting server nor any of its other players. */
   readonly isCutOff?: true
   /** Set if this tab is another player because the game was already open in this browser, until that other tab closes. */
   readonly isSecondTab?: true

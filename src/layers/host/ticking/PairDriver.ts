@@ -30,10 +30,11 @@ type Step = (member: Member, now: Situation) => void
 const lookEveryMs = 100
 const looking: Step = () => {}
 
-/** With a single peer, there is no telling whose link is narrow. */
-const hasNarrowLink = (health: ReadonlyMap<PeerId, PeerHealth>): boolean => areNarrow(health.values(), 2)
-
 const isWell = ({ isCongested, isNarrow, state }: PeerHealth): boolean => state === "up" && !isCongested && !isNarrow
+
+/** Whether this node's own network seems to be at fault. With a single peer there is no telling, and the witness decides. */
+const isCutOff = (health: ReadonlyMap<PeerId, PeerHealth>, cutOffMs: number): boolean =>
+  areNarrow(health.values(), 2) || (cutOffMs > 0 && health.size > 1 && ![...health.values()].some(isWell))
 
 /** What a host knows of its followers. */
 const followersOf = (
@@ -47,13 +48,14 @@ const followersOf = (
   }
   const rank = (peerId: PeerId): number => rankOf({ peerId, tab: health.get(peerId)!.tab ?? null, isOverloaded: false })
   const rttMs = (peer: PeerId): number => health.get(peer)!.rttMs ?? Number.MAX_SAFE_INTEGER
-  const isSlow = (peer: PeerId): boolean => health.get(peer)!.isNarrow === true && !hasNarrowLink(health)
   return {
     followers: [...followers?.peers ?? []],
     isUnfit,
-    candidates: () =>
-      (followers?.inStep(store) ?? []).filter((peer) => !isUnfit(peer) && !isSlow(peer))
-        .sort((a, b) => rank(b) - rank(a) || rttMs(a) - rttMs(b)),
+    candidates: () => {
+      const able = (followers?.inStep(store) ?? []).filter((peer) => !isUnfit(peer))
+      const fast = able.filter((peer) => health.get(peer)!.isNarrow !== true)
+      return (fast.length > 0 ? fast : able).sort((a, b) => rank(b) - rank(a) || rttMs(a) - rttMs(b))
+    },
     mark: (peer) => {
       const tips = store.ids().map((room) => [room, store.get(room)!.state.seq] as const)
       return () => tips.every(([room, seq]) => store.get(room) === undefined || followers!.heldBy(peer, room) >= seq)
@@ -82,7 +84,7 @@ export const start = Effect.fnUntraced(
         isUp: (peer) => health.get(peer)?.state === "up",
         isExcluded: (peer) => pairing.isExcluded(peer),
         isChosen: pairing.isOpen,
-        isCutOff: (cutOffMs > 0 && ![...health.values()].some(isWell)) || hasNarrowLink(health),
+        isCutOff: isCutOff(health, cutOffMs),
         witnesses: pairing.outside?.witnesses() ?? [],
         ...followersOf(context, health)
       }

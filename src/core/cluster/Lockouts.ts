@@ -1,6 +1,7 @@
 /**
  * On a runner, the times in which an absent player could not have got in, and which therefore do not count as an absence. A
- * player is locked out after the seat's gateway has gone, and while another gateway reports that it keeps the player waiting.
+ * player is locked out after the seat's gateway has gone, while a gateway reports that it keeps the player waiting, and while a
+ * gateway refuses connections, any of which may be the player's.
  */
 import type { SeatRecord } from "../../protocol/Event.ts"
 import type { PeerId, SeatId, TokenHash } from "../../protocol/Ids.ts"
@@ -31,12 +32,12 @@ export class LostGateways {
     this.fullAtMs = nowMs
   }
 
-  /** Until when the players of this gateway are locked out. */
+  /** Until when the absent players of this gateway are locked out. */
   untilMs(gateway: PeerId, nowMs: number): number {
     // It may have gone before this runner started.
     if (!this.lostAtMs.has(gateway) && !this.isThere(gateway)) this.lost(gateway, nowMs)
     const atMs = this.lostAtMs.get(gateway) ?? -Infinity
-    return Math.min(atMs + lockoutMsMax, Math.max(atMs + movingMs, this.fullAtMs))
+    return Math.max(atMs + movingMs, this.fullAtMs)
   }
 }
 

@@ -19,6 +19,12 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     caughtBy: /^forfeit/
   },
   {
+    lacks: "keeping seats while a gateway refuses connections",
+    edits: [edit(lockouts, "this.fullAtMs = nowMs", "void nowMs")],
+    scenario: "a seat is kept while its server is too full to hear whose connection it refuses",
+    caughtBy: /^forfeit/
+  },
+  {
     lacks: "a bound on lockouts",
     edits: [edit(lockouts, "Math.min(untilMs, fromMs + lockoutMsMax)", "untilMs")],
     scenario: waiting,

@@ -4,8 +4,10 @@ import assert from "node:assert/strict"
 import type { ClientError, Endpoint, QueuePlace, Room } from "../../../src/browser/client/index.ts"
 import { lockoutMsMax, movingMs } from "../../../src/core/cluster/Lockouts.ts"
 import { joinsMax } from "../../../src/core/network/admission/JoinQueue.ts"
+import { sourceOf } from "../../../src/core/network/admission/Source.ts"
 import { type AnyGame, game } from "../../../src/entries/games.ts"
 import { ServedClient } from "../../../src/services/clients/ServedClient.ts"
+import { Sessions } from "../../../src/services/clients/Sessions.ts"
 import { Memory, type MemoryLevel } from "../../../src/services/node/Memory.ts"
 import { WebStorage } from "../../layers/tab/evenings/Browser.ts"
 import type { World } from "../../layers/tab/evenings/World.ts"
@@ -129,6 +131,23 @@ export const stories = {
       await wait(lockoutMsMax - absenceMs)
       assertPlaying(bo)
       await wait(5 * absenceMs)
+      assert.equal(bo.players.length, 1, "held: the seat is still kept")
+    }
+  },
+
+  "a seat is kept while its server is too full to hear whose connection it refuses": {
+    game: Duel,
+    nodes: ["A", "gateway 1", "gateway 2"],
+    tell: async (stage) => {
+      const { memory, running, world } = stage
+      const [, bo] = await startDuel(stage)
+      running.close("Ada")
+      memory.level = "spent"
+      for (const endMs = world.nowMs + 6 * absenceMs; world.nowMs < endMs; await world.sleep(2_000)) {
+        assert.equal(running.service("gateway 1", Sessions).hasMargin(sourceOf("10.0.0.1")), false)
+      }
+      assertPlaying(bo)
+      await world.sleep(2 * absenceMs)
       assert.equal(bo.players.length, 1, "held: the seat is still kept")
     }
   },

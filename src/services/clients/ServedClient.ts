@@ -59,6 +59,8 @@ export interface Served extends Client {
     readonly needAccounts: () => boolean
     /** How many there are. */
     readonly count: () => number
+    /** Whether one has ever stopped or died. Also true while none is known. */
+    readonly hasLostAny: () => boolean
     /** Asks the room's runner to keep this seat, whose player is waiting here. Repeat it every few seconds. */
     readonly keepSeat: (room: RoomId, token: SeatToken) => void
     /** Reports a connection that was refused before its client could claim a seat. */

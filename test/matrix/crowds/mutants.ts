@@ -31,6 +31,12 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     caughtBy: /^held/
   },
   {
+    lacks: "keeping places for returning players after a restart",
+    edits: [edit("layers/clients/sessions/ClientAllowances.ts", "newcomers.size >= margin", "false")],
+    scenario: "after a restart, newcomers leave space for all the players who had a seat",
+    caughtBy: /^limit/
+  },
+  {
     lacks: "asking for a seat above the limit on clients",
     edits: [edit("layers/clients/sessions/Admission.ts", "session.isAboveLimit", "false")],
     scenario: "a full gateway admits a player who has a seat, and a newcomer once there is space",

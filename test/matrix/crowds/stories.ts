@@ -152,6 +152,32 @@ export const stories = {
     }
   },
 
+  "after a restart, newcomers leave space for all the players who had a seat": {
+    game: Table,
+    nodes: ["A", "gateway 1"],
+    release: { screensMax: 4 },
+    tell: async ({ running, world }) => {
+      const storages = Array.from({ length: 4 }, () => new WebStorage())
+      const comeBack = (at: number) =>
+        running.visit(`P${at}`, { room: `room-${at}`, address: `10.0.0.${at}`, storage: storages[at]! })
+      const arrive = (at: number) => outcomeOf(running.visit(`N${at}`, { address: `10.0.1.${at}`, timeoutMs: 3_000 }))
+      const before = await Promise.all([0, 1, 2, 3].map(comeBack))
+      await world.sleep(2_000)
+      running.kill("A", "gateway 1")
+      for (const room of before) room.close()
+      await running.start("A", "gateway 1")
+      await running.settle()
+      const back = [await comeBack(0)]
+      const outcomes = [await arrive(0), await arrive(1), await arrive(2)]
+      assert.deepEqual(outcomes, ["in", "in", "busy"], `limit: ${outcomes}`)
+      for (const at of [1, 2, 3]) back.push(await comeBack(at))
+      assert.deepEqual(back.map(({ seat }) => seat), [1, 1, 1, 1])
+      for (const room of back) room.close()
+      await world.sleep(120_000)
+      assert.equal(await arrive(2), "in")
+    }
+  },
+
   "a crowd hears its places, and gets in": {
     game: Table,
     nodes: ["A", "gateway 1"],

@@ -87,6 +87,12 @@ export const make = Effect.fnUntraced(function*(keptMs: number, now: () => numbe
     return true
   }
 
+  /** Call it before the seat is taken. */
+  const checkReturn = (room: RoomId, token: SeatToken, holder: Holder): void => {
+    if (hasSeat(room, token)) clients.returned(holder)
+    else run(Effect.map(Effect.scoped(load(room, token)), (wasOwn) => wasOwn ? clients.returned(holder) : undefined))
+  }
+
   /** Suspended rooms are free. */
   const count = (listed: ReadonlyArray<RoomSummary>, elsewhere: ReadonlyArray<RoomSummary>): void => {
     const all = new Map([...elsewhere, ...listed].map((one) => [one.room, one]))
@@ -118,6 +124,7 @@ export const make = Effect.fnUntraced(function*(keptMs: number, now: () => numbe
         : Effect.succeed(false),
     /** Charges a seat. Returns false if the holder's quota is used up. */
     sit: (room: RoomId, token: SeatToken, holder: Holder): boolean => {
+      if (clients.isNewcomer(holder)) checkReturn(room, token, holder)
       seats.expire(now())
       const charge = seats.get(room, token)
       if (charge !== undefined) seats.keepUntil(charge, Infinity)

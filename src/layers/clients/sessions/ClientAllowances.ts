@@ -9,6 +9,8 @@ import { SourceBuckets } from "../../../core/network/admission/SourceBuckets.ts"
 import { Accounts } from "../../../services/clients/Accounts.ts"
 import { AddressLimits, type PerAddress, usual } from "../../../services/clients/AddressLimits.ts"
 import { Capacity } from "../../../services/clients/Capacity.ts"
+import { ServedClient } from "../../../services/clients/ServedClient.ts"
+import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
 import { Memory } from "../../../services/node/Memory.ts"
 import { runner } from "../../../services/node/Supervisor.ts"
 
@@ -33,6 +35,7 @@ const configured = Effect.gen(function*() {
 const options: Readonly<Record<string, string>> = {
   screens: "--max-screens",
   seats: "--max-screens",
+  newcomers: "--max-screens",
   memory: "NODE_OPTIONS=--max-old-space-size"
 }
 
@@ -60,9 +63,19 @@ export const make = Effect.fnUntraced(function*(now: () => number) {
   const memory = yield* Memory
   const isShortOfMemory = (): boolean => memory.level() !== "enough"
 
+  // A server that replaces another cannot count the seats that it holds, because their rooms sleep until somebody asks for them.
+  // So at first, newcomers get only as many places as the margin has. That leaves a whole limit for the players who return.
+  const { runners } = yield* ServedClient
+  const returnsUntilMs = now() + (yield* ClusterConfig).seatKeptAfterRestartMs
+  const newcomers = new Set<Holder>()
+  const isEarly = ({ isHere }: Source): boolean => runners !== null && !isHere && now() < returnsUntilMs
+  const isReserved = (source: Source): boolean =>
+    isEarly(source) && newcomers.size >= margin && runners?.hasLostAny() === true
+  const isAtLimit = (source: Source): boolean => places.refusal(source) === "all" || isReserved(source)
+
   const limiter = new LogLimiter()
   const report = (
-    quota: Resource | "claims" | "codes" | "memory",
+    quota: Resource | "claims" | "codes" | "memory" | "newcomers",
     per: "account" | "address" | "node",
     { account, name }: Holder
   ): void => {
@@ -92,6 +105,7 @@ export const make = Effect.fnUntraced(function*(now: () => number) {
     const refusal = places.refusal(source)
     if (refusal !== null) report("screens", refusal === "each" ? "address" : "node", source)
     else if (isShortOfMemory()) report("memory", "node", source)
+    else if (isReserved(source)) report("newcomers", "node", source)
     else return false
     return true
   }
@@ -102,8 +116,12 @@ export const make = Effect.fnUntraced(function*(now: () => number) {
     report,
     isFull,
     isShortOfMemory,
-    /** Whether the node has reached its limit on clients, apart from the margin. */
-    isAtLimit: (source: Source): boolean => places.refusal(source) === "all",
+    /** Whether the node's remaining places are only for players who have a seat. */
+    isAtLimit,
+    /** Whether the connection takes one of the places that newcomers get after a restart. */
+    isNewcomer: (holder: Holder): boolean => isEarly(holder) && newcomers.has(holder) && runners?.hasLostAny() === true,
+    /** The connection's player has turned out to have a seat already. */
+    returned: (holder: Holder): void => void newcomers.delete(holder),
     /** What keeps even a player with a seat from connecting, or null. */
     marginRefusal: (source: Source): "address" | "node" | null => {
       const refusal = places.refusal(source, margin)
@@ -117,8 +135,10 @@ export const make = Effect.fnUntraced(function*(now: () => number) {
     },
     /** Returns the connection's own holder, to which everything that it takes is charged. */
     connect: (source: Source): Holder => {
+      const holder = { ...source }
+      if (isEarly(source) && !isAtLimit(source)) newcomers.add(holder)
       places.take(source, margin)
-      return { ...source }
+      return holder
     },
     /** Names the connection's account. Returns false if that has too many connections. */
     identify: (holder: Holder, account: string): boolean => {
@@ -130,6 +150,7 @@ export const make = Effect.fnUntraced(function*(now: () => number) {
     },
     disconnect: (holder: Holder): void => {
       places.giveBack(holder)
+      newcomers.delete(holder)
       if (holder.account !== undefined) allowances.screens.add(holder, -1)
     },
     /** Pays for guessing a room's code, or returns false. A negative cost refunds it. */

@@ -244,6 +244,10 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
         rooms: runners.rooms,
         needAccounts: runners.needAccounts,
         count: () => Ring.membersOf(known.now, group).length,
+        hasLostAny: () => {
+          const running = known.now.members.filter(({ peerId }) => post.health.get(peerId) === "up").length
+          return running === 0 || running < known.now.joined
+        },
         keepSeat: (room, token) => lockouts.add(room, token),
         refusedUnknown: () => lockouts.isFull = true,
         leave: () => {

@@ -349,8 +349,12 @@ const Invalid = Schema.TaggedStruct("invalid", { detail: Schema.String })
  */
 const Queued = Schema.TaggedStruct("queued", { place: Count, waitMs: Count })
 
+/** Why a node takes no newcomer: its limit on clients, the limit for the client's address, or its memory. */
+export const FullCause = Schema.Literal("clients", "address", "memory")
+export type FullCause = typeof FullCause.Type
+
 /** The node is full, and closes the connection. The client should try again, perhaps at another node. */
-const Busy = Schema.TaggedStruct("busy", {})
+const Busy = Schema.TaggedStruct("busy", { cause: FullCause })
 
 export const Pong = Schema.TaggedStruct("pong", {
   at: Schema.Number,

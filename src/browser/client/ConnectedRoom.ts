@@ -11,7 +11,7 @@ import type { AnyGame } from "../../games/Game.ts"
 import type { RoomId, SeatId } from "../../protocol/Ids.ts"
 import { withRoom } from "../../protocol/RoomLink.ts"
 import { isShowing } from "../../protocol/RoomName.ts"
-import type { BotLevel, Welcome } from "../../protocol/Session.ts"
+import type { BotLevel, FullCause, Welcome } from "../../protocol/Session.ts"
 import { awaitsRepair } from "../../protocol/Subscription.ts"
 import { codeOfRoom, isUnlisted } from "../../protocol/Unlisted.ts"
 import type { RoomView } from "../../protocol/View.ts"
@@ -480,7 +480,7 @@ export class ConnectedRoom implements Room {
     else if (output._tag === "passed" && output.message._tag === "cluster") {
       if (this.setup.relocate === undefined) this.opening.nodes.learn(output.message.elsewhere)
       if (this.opening.tab === null) this.avoidance.check()
-    } else if (output._tag === "passed" && output.message._tag === "busy") this.turnedAway()
+    } else if (output._tag === "passed" && output.message._tag === "busy") this.turnedAway(output.message.cause)
     else if (output._tag === "passed" && output.message._tag === "queued") {
       this.queued.emit(this.client.connection.queue)
     } else if (output._tag === "passed" && output.message._tag === "found") this.finder.found(output.message)
@@ -573,11 +573,11 @@ export class ConnectedRoom implements Room {
   }
 
   /** The node is full. Another node, or another attempt through a load balancer, may do. */
-  private turnedAway(): void {
+  private turnedAway(cause: FullCause): void {
     const { connection } = this.client
     // A message has just arrived from it.
     const endpoint = connection.endpoint!
-    this.error = fullError(endpoint)
+    this.error = fullError(cause)
     this.opening.nodes.demote(endpoint)
     connection.hangUp()
   }

@@ -1,5 +1,5 @@
 /** Chooses the node to connect to, and explains why there is none. */
-import type { Elsewhere } from "../../protocol/Session.ts"
+import type { Elsewhere, FullCause } from "../../protocol/Session.ts"
 import type { Clock } from "../webrtc/Clock.ts"
 import { ClientError } from "./ClientError.ts"
 import type { TabStore } from "./TabStore.ts"
@@ -11,13 +11,23 @@ const advertisedMax = 32
 const isUrls = (value: unknown): value is ReadonlyArray<string> =>
   Array.isArray(value) && value.every((one) => typeof one === "string")
 
-export const fullError = ({ address }: Endpoint): ClientError =>
-  new ClientError("busy", `${address} has reached its limit of clients. Try again later.`)
+/** Players read these. */
+const fullMessages: Readonly<Record<FullCause, string>> = {
+  clients: "The server is full. Try again later.",
+  address: "Too many players are connected from your network. Close other tabs of this game, or try again later.",
+  memory: "The server is short of memory, and cannot take more players. Try again later."
+}
+
+export const fullError = (cause: FullCause): ClientError => new ClientError("busy", fullMessages[cause])
+
+const isFull = (admission: Admission): boolean =>
+  admission === "full" || admission === "address" || admission === "memory"
 
 const errorOf = (endpoints: ReadonlyArray<Endpoint>, admissions: ReadonlyArray<Admission>): ClientError => {
   const at = admissions.findIndex((admission) => admission !== null)
   const address = endpoints[at]?.address
-  switch (admissions[at]) {
+  const admission = admissions[at]
+  switch (admission) {
     case "key":
       return new ClientError(
         "key",
@@ -30,7 +40,10 @@ const errorOf = (endpoints: ReadonlyArray<Endpoint>, admissions: ReadonlyArray<A
           + "--origin (or GAME_ORIGIN) if that is its public address, or with --allow-origin for a page on another site."
       )
     case "full":
-      return fullError(endpoints[at]!)
+      return fullError("clients")
+    case "address":
+    case "memory":
+      return fullError(admission)
     default: {
       const addresses = [...new Set(endpoints.map((one) => one.address))].join(", ")
       return new ClientError(
@@ -118,7 +131,7 @@ export class Nodes {
       decide()
     })
     this.misses = at < 0 ? this.misses + 1 : 0
-    this.full = at < 0 ? endpoints[answers.findIndex((answer) => answer![0] === "full")] ?? null : null
+    this.full = at < 0 ? endpoints[answers.findIndex((answer) => isFull(answer![0]))] ?? null : null
     if (at < 0) return errorOf(endpoints, answers.map((answer) => answer![0]))
     this.answerMs = answers[at]![1]
     return endpoints[at]!

@@ -17,8 +17,8 @@ export interface Socket {
   readonly close: () => void
 }
 
-/** Whether a node would accept this client, or why not. Null if it does not answer. */
-export type Admission = Door | "origin" | null
+/** Whether a node would accept this client, or why not. `address` and `memory` are kinds of `full`. Null if it does not answer. */
+export type Admission = Door | "origin" | "address" | "memory" | null
 
 export interface NodeRequest {
   /** @default "GET" */

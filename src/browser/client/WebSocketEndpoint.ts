@@ -24,6 +24,7 @@ export const fetchJson = async (url: URL, body?: string, timeoutMs = answerMsMax
 }
 
 const admissions: ReadonlyArray<Admission> = ["open", "key", "full", "origin"]
+const causes: ReadonlyArray<Admission> = ["address", "memory"]
 
 /** `base` is the URL of the node's page, with a trailing slash. */
 export const webSocketEndpoint = (base: URL, key: string, Class: WebSocketClass): Endpoint => ({
@@ -52,8 +53,9 @@ export const webSocketEndpoint = (base: URL, key: string, Class: WebSocketClass)
     }
   },
   probe: async (timeoutMs) => {
-    const answer = await fetchJson(new URL("api/admission", base), key, timeoutMs) as { admission?: unknown } | null
-    return admissions.find((one) => one === answer?.admission) ?? null
+    const answer = await fetchJson(new URL("api/admission", base), key, timeoutMs) as Record<string, unknown> | null
+    return causes.find((one) => one === answer?.["cause"]) ?? admissions.find((one) => one === answer?.["admission"]) ??
+      null
   },
   request: (path, { body = null, method = "GET" } = {}) =>
     fetch(new URL(path, base), { method, body, headers: key === "" ? {} : { "hostless-key": key }, cache: "no-store" }),

@@ -79,7 +79,7 @@ const seatRefusals: { readonly [reason in SeatError["reason"]]: string } = {
   "locked": "This room is locked.",
   "removed": "You have been removed from this room.",
   "no-room": "This room no longer exists.",
-  "too-many-rooms": "This cluster has reached its room limit. Join an existing room.",
+  "too-many-rooms": "The server has no space for another room. Join an existing room, or try again later.",
   "version": "The client and the server use different protocol versions.",
   "auth": "This game needs you to sign in, which this client cannot do.",
   "token": "This seat is now being played in another window or on another device.",

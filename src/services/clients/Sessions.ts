@@ -2,6 +2,7 @@
 import { Context, type Effect } from "effect"
 import type { Source } from "../../core/network/admission/Source.ts"
 import type { Invitation } from "../../protocol/Invitation.ts"
+import type { FullCause } from "../../protocol/Session.ts"
 import type { BotOwner, TabBots } from "../tab/TabBots.ts"
 
 /** Why a node closes a client's connection. */
@@ -73,6 +74,8 @@ export interface SessionsService {
   readonly invitation?: Invitation | undefined
   /** Whether the node has reached its client limit, either for this source or in total, or is short of memory. */
   isFull(source?: Source): boolean
+  /** Why the node `isFull`, or null if it is not. */
+  whyFull(source: Source): FullCause | null
   /** Whether a client may be attached although the node `isFull`. It gets `busy` unless it proves that it has a seat. */
   hasMargin(source: Source): boolean
   /**

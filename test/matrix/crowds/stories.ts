@@ -89,6 +89,7 @@ export const stories = {
       await world.sleep(100)
       const options = { room: "other", address: "10.0.0.3", timeoutMs: 4_000 }
       assert.equal(await outcomeOf(running.visit("Cy", options)), "busy", "limit: a newcomer was admitted")
+      await assert.rejects(running.visit("Cy", options), { message: "The server is full. Try again later." })
       const patient = outcomeOf(running.visit("Cy", { ...options, timeoutMs: 15_000 }))
       await world.sleep(3_000)
       running.close("Bo")
@@ -221,6 +222,7 @@ export const stories = {
       await world.sleep(30_000)
       memory.level = "short"
       assert.equal(await outcomeOf(running.visit("Cy", { timeoutMs: 3_000 })), "busy", "limit: a newcomer was admitted")
+      await assert.rejects(running.visit("Cy", { timeoutMs: 3_000 }), { message: /^The server is short of memory/ })
       await ada.moves.play!()
       assert.equal((await running.visit("Bo", { room: "asleep", storage })).seat, 1)
       await assert.rejects(ada.join({ room: "new" }), { reason: "too-many-rooms" })

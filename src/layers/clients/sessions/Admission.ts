@@ -58,7 +58,7 @@ export const make = Effect.fnUntraced(function*({ pause, quotas }: GateContext, 
   const turnAway = (session: ClientSession): void => {
     deadlines.delete(session)
     keepSeat(session)
-    session.send(encode({ _tag: "busy" }))
+    session.send(encode({ _tag: "busy", cause: session.isAboveLimit ? "clients" : "memory" }))
     session.end("busy")
   }
 

@@ -6,6 +6,7 @@ import { LogLimiter } from "../../../core/network/admission/LogLimiter.ts"
 import { Quota } from "../../../core/network/admission/Quota.ts"
 import type { Source } from "../../../core/network/admission/Source.ts"
 import { SourceBuckets } from "../../../core/network/admission/SourceBuckets.ts"
+import type { FullCause } from "../../../protocol/Session.ts"
 import { Accounts } from "../../../services/clients/Accounts.ts"
 import { AddressLimits, type PerAddress, usual } from "../../../services/clients/AddressLimits.ts"
 import { Capacity } from "../../../services/clients/Capacity.ts"
@@ -100,21 +101,24 @@ export const make = Effect.fnUntraced(function*(now: () => number) {
 
   const mayClaim = ({ name }: Source): boolean => claims.take(name, 1, now()) && claims.take(name, -1, now())
 
-  /** Logs why the node is full for this source, and returns whether it is. */
-  const isFull = (source: Source): boolean => {
+  /** Logs and returns why the node is full for this source. Null if it is not. */
+  const whyFull = (source: Source): FullCause | null => {
     const refusal = places.refusal(source)
-    if (refusal !== null) report("screens", refusal === "each" ? "address" : "node", source)
-    else if (isShortOfMemory()) report("memory", "node", source)
-    else if (isReserved(source)) report("newcomers", "node", source)
-    else return false
-    return true
+    if (refusal !== null) {
+      report("screens", refusal === "each" ? "address" : "node", source)
+      return refusal === "each" ? "address" : "clients"
+    }
+    const quota = isReserved(source) ? "newcomers" : isShortOfMemory() ? "memory" : null
+    if (quota === null) return null
+    report(quota, "node", source)
+    return quota === "memory" ? "memory" : "clients"
   }
 
   return {
     allowances,
     allows,
     report,
-    isFull,
+    whyFull,
     isShortOfMemory,
     /** Whether the node's remaining places are only for players who have a seat. */
     isAtLimit,

@@ -352,7 +352,8 @@ export const make = Effect.fnUntraced(function*(makeGate: GateMaker) {
 
   return Sessions.of({
     invitation,
-    isFull: (source = unnamedSource()) => quotas.isFull(source),
+    isFull: (source = unnamedSource()) => quotas.whyFull(source) !== null,
+    whyFull: quotas.whyFull,
     hasMargin: (source) => {
       const refusal = quotas.marginRefusal(source)
       if (refusal === "node") gameClient.runners?.refusedUnknown()

@@ -97,19 +97,19 @@ const socketProbe = (socket: PageSocket, isFull: SessionsService["isFull"]) =>
  * Like `socketProbe`, for pages of any origin. The key is the request's body. A page that may not connect learns nothing about
  * its key.
  */
-const admission = (socket: PageSocket, isFull: SessionsService["isFull"]) =>
+const admission = (socket: PageSocket, whyFull: SessionsService["whyFull"]) =>
   Effect.gen(function*() {
     const { headers, remoteAddress, text } = yield* HttpServerRequest.HttpServerRequest
     const key = yield* text.pipe(HttpServerRequest.withMaxBodySize(Option.some(256)), Effect.orElseSucceed(() => ""))
-    const found = socket.allowsOrigin?.(headers["origin"]) === false
+    const refusal = socket.allowsOrigin?.(headers["origin"]) === false
       ? "origin"
       : !hasKey({ [keyHeader]: key }, ...PageAccess.keysOf(socket))
       ? "key"
-      : isFull(socket.visitor(Option.getOrElse(remoteAddress, () => ""), headers))
-      ? "full"
-      : "open"
+      : null
+    const cause = refusal === null ? whyFull(socket.visitor(Option.getOrElse(remoteAddress, () => ""), headers)) : null
+    const answer = cause === null ? { admission: refusal ?? "open" } : { admission: "full", cause }
     const options = { headers: { ...fresh.headers, "access-control-allow-origin": "*" } }
-    return HttpServerResponse.unsafeJson({ admission: found }, options)
+    return HttpServerResponse.unsafeJson(answer, options)
   })
 
 /** The shared page's URL as a QR code. The URL contains the key, so the request must carry the key too. */
@@ -165,7 +165,7 @@ const moderation = (moderate: Client["moderate"]) =>
 export const make = (
   socket: PageSocket,
   { recover }: Pick<ElectionService, "recover">,
-  { isFull }: Pick<SessionsService, "isFull">,
+  { isFull, whyFull }: Pick<SessionsService, "isFull" | "whyFull">,
   { moderate }: Pick<Client, "moderate">,
   game: AnyGame,
   others: HttpRouter.HttpRouter<ParseResult.ParseError>,
@@ -200,7 +200,7 @@ export const make = (
     HttpRouter.post("/arrive", arrive),
     HttpRouter.post("/api/share", decided(socket.share)),
     HttpRouter.get("/api/door", socketProbe(socket, isFull)),
-    HttpRouter.post("/api/admission", admission(socket, isFull)),
+    HttpRouter.post("/api/admission", admission(socket, whyFull)),
     HttpRouter.post("/api/recover", forApps(decided(recovery(recover)))),
     HttpRouter.post("/api/moderate", forApps(decided(moderation(moderate)))),
     HttpRouter.options("/api/recover", forApps(preflight)),

@@ -92,6 +92,11 @@ const closeCodes = {
   slow: 1013,
   busy: 1013
 } as const
+const fullTexts = {
+  clients: "too many clients on this node",
+  address: "too many clients from your address",
+  memory: "this node is short of memory"
+} as const
 const closesWithinMs = 2_000
 
 const notBinary = JSON.stringify({
@@ -123,9 +128,8 @@ const make = Effect.gen(function*() {
 
   const accept = (request: IncomingMessage, duplex: Duplex, head: Buffer, serve: Serve): void => {
     const visitor = socket.visitor(request.socket.remoteAddress ?? "", request.headers)
-    if (sessions.isFull(visitor) && !sessions.hasMargin(visitor)) {
-      return refuseUpgrade(duplex, "503 Refused", "too many clients on this node or from your address")
-    }
+    const cause = sessions.whyFull(visitor)
+    if (cause !== null && !sessions.hasMargin(visitor)) return refuseUpgrade(duplex, "503 Refused", fullTexts[cause])
     sockets.handleUpgrade(request, duplex, head, (ws) => {
       Guarded.upgraded(duplex)
       Turns.promote(duplex)

@@ -83,8 +83,11 @@ export interface ConnectOptions<G extends AnyGame = AnyGame>
   readonly onUpdating?: ((failure?: ClientError) => void) | undefined
   /** Called repeatedly while a room's first view is taking long to arrive, so that the app can show a progress bar. */
   readonly onProgress?: ((download: Download) => void) | undefined
-  /** Called every few seconds while the player waits in the queue of a server that many are joining at once. */
-  readonly onQueue?: ((queue: QueuePlace) => void) | undefined
+  /**
+   * Called every few seconds while the player waits in the queue of a server that many are joining at once, and with null when
+   * that wait has ended.
+   */
+  readonly onQueue?: ((queue: QueuePlace | null) => void) | undefined
   /** Cancels the connection attempt, or closes the room. */
   readonly signal?: AbortSignal | undefined
   /** Replaces WebSockets, along with `url` and `key`. */
@@ -272,10 +275,20 @@ export const reach = async <A>(
     else room.end(error?.reason === "version" && !cluster?.updating ? error : new ClientError("unreachable", late()))
   })
   if (isTimed) alarm.set(endMs)
+  let isQueued = false
+  const reportQueue = (queue: QueuePlace | null): void => {
+    if (queue === null && !isQueued) return
+    isQueued = queue !== null
+    options.onQueue?.(queue)
+  }
   const unqueue = room.queued.add((queue) => {
     busy = null
     if (isTimed) alarm.set(clock.nowMs() + Math.max(timeoutMs, queue === null ? 0 : 4 * queueNoticeEveryMs))
-    if (queue !== null) options.onQueue?.(queue)
+    reportQueue(queue)
+  })
+  // A connection that breaks loses its place without a message.
+  const unwatchQueue = room.updates.add(() => {
+    if (room.client.connection.queue === null) reportQueue(null)
   })
   // A tab's own node is always there, and reports by itself why it has no host.
   const cancel = tab === null
@@ -313,6 +326,7 @@ export const reach = async <A>(
   } finally {
     probing?.cancel()
     unqueue()
+    unwatchQueue()
     unwatch()
     cancel()
   }

@@ -183,14 +183,33 @@ export const stories = {
     game: Table,
     nodes: ["A", "gateway 1"],
     tell: async ({ running }) => {
-      const places: Array<QueuePlace> = []
+      const reports: Array<QueuePlace | null> = []
       const crowd = Array.from(
         { length: 3 * joinsMax },
-        (_, at) => running.visit(`P${at}`, { room: `room-${at >> 3}`, onQueue: (place) => places.push(place) })
+        (_, at) => running.visit(`P${at}`, { room: `room-${at >> 3}`, onQueue: (queue) => reports.push(queue) })
       )
       const rooms = await Promise.all(crowd)
-      assert.deepEqual(places.map(({ place }) => place), Array.from({ length: 2 * joinsMax }, (_, at) => at + 1))
+      const places = Array.from({ length: 2 * joinsMax }, (_, at) => at + 1)
+      assert.deepEqual(reports.map((queue) => queue?.place ?? null), [...places, ...places.map(() => null)])
       assert.ok(rooms.every(({ connection }) => connection.status === "connected" && !connection.queue))
+    }
+  },
+
+  "a client whose server dies hears that it has left the queue": {
+    game: Table,
+    nodes: ["A", "gateway 1"],
+    tell: async ({ running }) => {
+      const latest = new Map<number, QueuePlace | null>()
+      const onQueue = (at: number) => (queue: QueuePlace | null): void => {
+        latest.set(at, queue)
+        if (queue?.place === joinsMax) running.kill("gateway 1")
+      }
+      const crowd = Array.from(
+        { length: 2 * joinsMax },
+        (_, at) => outcomeOf(running.visit(`P${at}`, { room: `room-${at >> 3}`, onQueue: onQueue(at) }))
+      )
+      await Promise.all(crowd)
+      assert.deepEqual([...latest.values()], Array(joinsMax).fill(null))
     }
   },
 

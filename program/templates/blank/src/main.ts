@@ -1,10 +1,13 @@
-import { connect } from "hostless/client"
+import { connect, type QueuePlace } from "hostless/client"
 import game from "../game.ts"
 
 const [heading, status] = [document.querySelector("h1")!, document.querySelector("p")!]
 const showError = ({ message }: Error) => void (status.textContent = message)
+const onQueue = (queue: QueuePlace | null) => {
+  status.textContent = queue ? `You are number ${queue.place} in the queue.` : "Connecting…"
+}
 
-connect({ game, roomList: false }).then((room) => {
+connect({ game, roomList: false, onQueue }).then((room) => {
   room.onError(showError)
   room.subscribe(({ connection }) => document.querySelector("output")!.value = connection.fault?.message ?? "")
   room.onView(({ count, lastSeat }) => {

@@ -12,8 +12,11 @@ export const updates: Record<Reload, string> = {
 
 export const updating = "The game is being updated. Your match is saved, and continues here afterwards."
 
-export const queued = ({ place, waitMs }: QueuePlace) =>
-  `Many players are joining. You are number ${place} in the queue, about ${Math.ceil(waitMs / 1000)} s to go.`
+export const queued = (queue: QueuePlace | null) => {
+  if (queue === null) return "Connecting…"
+  const seconds = Math.ceil(queue.waitMs / 1000)
+  return `Many players are joining. You are number ${queue.place} in the queue, about ${seconds} s to go.`
+}
 
 export const loading = ({ receivedBytes, totalBytes }: Download) =>
   `Loading the game… ${Math.floor(100 * receivedBytes / totalBytes)}%`

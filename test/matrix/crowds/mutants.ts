@@ -38,7 +38,13 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "asking for a seat above the limit on clients",
-    edits: [edit("layers/clients/sessions/Admission.ts", "session.isAboveLimit", "false")],
+    edits: [
+      edit(
+        "layers/clients/sessions/Admission.ts",
+        "session.isAboveLimit || quotas.isShortOfMemory()",
+        "quotas.isShortOfMemory()"
+      )
+    ],
     scenario: "a full gateway admits a player who has a seat, and a newcomer once there is space",
     caughtBy: /^limit/
   }

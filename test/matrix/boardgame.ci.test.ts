@@ -3,6 +3,7 @@ import { Client } from "boardgame.io/client"
 import { afterEach, assert, beforeEach, describe, test, vi } from "vitest"
 import { fromBoardgameIO, Hostless } from "../../src/browser/boardgame/index.ts"
 import type { View } from "../../src/browser/boardgame/Views.ts"
+import type { Absence } from "../../src/browser/client/index.ts"
 import { type AnyGame, race, raid } from "../browser/boardgame/games.ts"
 import type { World } from "../layers/tab/evenings/World.ts"
 import { slow } from "../setup/slow.ts"
@@ -19,8 +20,8 @@ const clientsOf = (make: () => AnyGame, running: Running, world: World) => {
       await world.sleep(100)
     }
   }
-  const enter = async (name: string, playerID?: string) => {
-    const room = await running.join(name, { spectate: playerID === undefined })
+  const enter = async (name: string, playerID?: string, options = {}) => {
+    const room = await running.join(name, { spectate: playerID === undefined, ...options })
     const errors: Array<string> = []
     const multiplayer = Hostless({ room: room as never, onError: ({ message }) => errors.push(message) })
     const client = Client({ game: make(), multiplayer, debug: false, ...playerID && { playerID } })
@@ -130,7 +131,8 @@ test("a client follows the room when play is undone, and its plugin actions are 
   })
   return story("tabs", fromBoardgameIO(make()), null, async (running, world) => {
     const { enter, until } = clientsOf(make, running, world)
-    const all = [await enter("Ada", "0"), await enter("Bo", "1")] as const
+    const hasty = { onAbsence: (absence: Absence | null) => absence?.continueWithout() }
+    const all = [await enter("Ada", "0", hasty), await enter("Bo", "1", hasty)] as const
     const [ada, bo] = all
     ada.client.plugins["flag"]!()
     await until("the refusal", () => ada.state().plugins["flag"]!.data.isUp === false)

@@ -3,6 +3,7 @@ import { Effect, Schema } from "effect"
 import assert from "node:assert/strict"
 import type { ConnectedRoom } from "../../src/browser/client/ConnectedRoom.ts"
 import type { Room } from "../../src/browser/client/index.ts"
+import { progressBeforeDeadlineMs } from "../../src/core/host/sequencer/Timers.ts"
 import { type AnyGame, type Context, game, move } from "../../src/entries/games.ts"
 import { PeerLinks } from "../../src/services/PeerLinks.ts"
 import type { World } from "../layers/tab/evenings/World.ts"
@@ -144,8 +145,9 @@ const table = {
       await ada.moves.arm!(3_000)
       const setAtMs = world.nowMs
       near("clock", (positionOf(ada).clock - clock) * 1_000 / tickRate - (setAtMs - sinceMs), -150, 150)
-      await quiet(2_000)
-      near("deadline", await until("deadline", 2_000, () => bo.view.includes("deadline")) - setAtMs, 2_850, 3_150)
+      // Except on runners, the progress towards a near deadline is logged this often.
+      await quiet(progressBeforeDeadlineMs - 600)
+      near("deadline", await until("deadline", 2_200, () => bo.view.includes("deadline")) - setAtMs, 2_850, 3_150)
       assert.deepEqual(bo.view, ["first", "deadline"])
     }
   },
@@ -176,6 +178,7 @@ const table = {
     rules: {
       players,
       pauseWhenAway: true,
+      absenceMs: { match: 15_000 },
       bot: ({ memory }) => {
         memory.ticks = (memory.ticks ?? 0) + 1
         return memory.ticks === 11 ? { move: "note", arg: "bot" } : null

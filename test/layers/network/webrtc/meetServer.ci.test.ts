@@ -69,7 +69,7 @@ it.scopedLive("carries frames, and replaces a connection that has gone silent", 
     const { control, frame } = yield* member([url])
     const [endpoint, bytes] = ["240.0.0.1:1", new Uint8Array(17 * 1024)]
     const echo = Effect.gen(function*() {
-      assert.strictEqual((yield* frame)![0], "welcome")
+      assert.deepStrictEqual([(yield* frame)![0], (yield* frame)![0]], ["welcome", "witness"])
       for (const message of [["join", endpoint, "0".repeat(32)], ["send", endpoint, bytes]] satisfies Array<ToServer>) {
         control({ _tag: "frame", url, bytes: encodeBody(message, "msgpack") })
       }

@@ -86,7 +86,8 @@ export const webTransport = async (options: WebOptions, store: TabStore, timeout
     throw new ClientError("invalid", "There is no global WebSocket. Pass one to connect(), such as that of \"ws\".")
   }
   const key = options.key ?? await keyOfLink(store, timeoutMs)
-  const isScript = typeof named === "string" && key === "" && globalThis.document === undefined
+  const isScript = !import.meta.env?.PROD && typeof named === "string" && key === "" &&
+    globalThis.document === undefined
   const url = isScript ? urlsOfScript(named, timeoutMs) : named
   const endpointsOf = (text: string): ReadonlyArray<Endpoint> => {
     const node = parseUrl(text, key)

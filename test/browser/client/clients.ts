@@ -1,6 +1,6 @@
 /** `connect`, `host` and `GameClientRemote` behind one interface. */
 import { Context, Effect, Exit, Layer, Runtime, Scope, Stream } from "effect"
-import type { ClientError, Room } from "../../../src/browser/client/index.ts"
+import type { Absence, ClientError, Room } from "../../../src/browser/client/index.ts"
 import type { PositionStore } from "../../../src/core/client/session/Positions.ts"
 import * as VirtualClients from "../../../src/layers/node/virtual/VirtualClients.ts"
 import * as VirtualNode from "../../../src/layers/node/virtual/VirtualNode.ts"
@@ -46,7 +46,9 @@ const playerOf = async (joining: Promise<Room<typeof game>>, close?: () => void)
 
 const inTabs = (running: Running): Join => (n) => {
   const name = nodes[n] ?? `P${n}`
-  return playerOf(running.join(name, { room: mainRoom }), () => running.close(name))
+  // Between tabs, only this choice lets both sides of a split play.
+  const options = { room: mainRoom, onAbsence: (absence: Absence | null) => absence?.continueWithout() }
+  return playerOf(running.join(name, options), () => running.close(name))
 }
 
 const connected = (running: Running): Join => (n) =>

@@ -97,7 +97,7 @@ export const checkBadInput = async ({ node, rooms }: Studio) => {
     ["create", { seats: [{ account: 7 }] }, "seats.0.account"],
     ["create", { seats: [{ account: "a", name: "" }] }, "seats.0.name"],
     ["create", { seats: [...seats, { account: "third" }] }, "seats"],
-    ["create", { seats, options: { size: [] } }, "options.size"],
+    ["create", { seats, options: { size: {} } }, "options.size"],
     ["create", { ...room, seats }, "id"],
     ["list", { limit: 0 }, "limit"],
     ["list", { status: "won" }, "status"],

@@ -84,7 +84,7 @@ const runSessions = (input: Uint8Array): void => {
   }
   feed(bystander, text("EVENT", { ...event, tags: [["x", topic]] }))
   feed(bystander, binary("send", "240.0.0.1:1", new Uint8Array(1)))
-  assert.deepEqual(bystander.got, ["EOSE", "welcome", "EVENT", "OK", "frame"], "another room was affected")
+  assert.deepEqual(bystander.got, ["EOSE", "welcome", "witness", "EVENT", "OK", "frame"], "another room was affected")
   nowMs += 10_000
   sessions.report()
   for (const { session } of clients) session.close()

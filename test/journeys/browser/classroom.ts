@@ -70,8 +70,9 @@ class Class {
     // These are usually too late for a checkpoint.
     await this.tabs[0]!.page.evaluate("sendNote().then(sendNote).then(sendNote)")
     for (const pid of pids) process.kill(pid, "SIGKILL")
-    const buttons = this.tabs.map(({ page }) => page.getByRole("button", { name: "Continue without them" }))
-    await (await Promise.any(buttons.map((button) => button.waitFor().then(() => button)))).click()
+    const button = `#hostless-shell >>> dialog[open][data-card="absent"] button`
+    const find = async () => (await Promise.all(this.tabs.map(({ page }) => page.$(button)))).find(Boolean) ?? null
+    await (await eventually("a player to be asked", find, { everyMs: 1_000, timeoutMs: 120_000 })).click()
   }
 
   /** With `mayLose`, a confirmed action may be missing if its sender has been told of a rollback. */

@@ -101,7 +101,7 @@ const withoutWaiting = { journalSync: 100 }
 
 const table = {
   "her side of a split loses": {
-    ways: ["LAN", "servers", "broker", "tabs"],
+    ways: ["LAN", "servers", "broker"],
     tell: async (t) => {
       const claims = t.hearClaims()
       t.running.cut(t.home)

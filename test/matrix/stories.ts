@@ -120,8 +120,8 @@ const table = {
       await running.start(...nodes)
       await running.settle()
       for (const player of players) await running.join(player)
-      // The last tabs closed during play, which is an outage, so the timer still has its time.
-      if (mode.engine === "tabs") await world.sleep(60_000)
+      // Runners record the outage, and tabs closed during play, so the timer still has its time.
+      if (mode.engine !== "nodes") await world.sleep(60_000)
       await ledger.play()
       assert.deepEqual([ledger.view("Ada").deadlines, await seats()], [["deadline of Ada-1"], before])
     }

@@ -116,7 +116,9 @@ export class Member {
   constructor(
     private readonly self: PeerId,
     public membership: Membership | null,
-    private readonly nonce: () => string
+    private readonly nonce: () => string,
+    /** A site that raises its timeouts for slow devices lengthens the waits for a live peer by this much. */
+    private readonly slackMs: number
   ) {}
 
   /** Whether this node may claim a reign, or keep the one that it has. */
@@ -205,7 +207,7 @@ export class Member {
       ? !isIntact || (this.wantsOtherPair(pair, now) && !now.isCutOff)
       : now.role === "peer"
       ? this.isWanted(now)
-      : hostlessMs >= (this.mayHost && now.isUp(pair.other) ? patienceMs : 0)
+      : hostlessMs >= (this.mayHost && now.isUp(pair.other) ? patienceMs + this.slackMs : 0)
     const isNews = mustPart && this.partingSinceMs === null
     if (isNews) this.partingSinceMs = now.nowMs
     if (bond !== null && mustPart && now.role !== "host") bond.isHosting = false
@@ -236,7 +238,7 @@ export class Member {
     const isLagging = !now.followers.includes(other) || (candidates.length > 0 && !candidates.includes(other))
     const laggingMs = this.since.lagging.lasted(isLagging, now.nowMs)
     const hasOtherWitness = now.witnesses.length > 0 && (witness === null || !now.witnesses.includes(witness))
-    return !now.isUp(other) || now.isUnfit(other) || laggingMs >= lagMs || hasOtherWitness
+    return !now.isUp(other) || now.isUnfit(other) || laggingMs >= lagMs + this.slackMs || hasOtherWitness
   }
 
   /** If both want to continue, a host has priority, and otherwise the inviter. */
@@ -280,7 +282,7 @@ export class Member {
     if (invitation === null) return now.role === "host" && now.hasBegun ? this.invite(now) : undefined
     const { atMs, hasJoined, isCaughtUp, pair, reign } = invitation
     const isValid = equals(now.reign, reign) && now.role !== "peer" && now.followers.includes(pair.other)
-    if (!isValid || now.nowMs - atMs >= invitationMs) this.cancelInvitation()
+    if (!isValid || now.nowMs - atMs >= invitationMs + this.slackMs) this.cancelInvitation()
     // Only from here on can the other get a grant or a goodbye, so by now it must hold all that was shown.
     else if (hasJoined && isCaughtUp()) this.pairUp(pair, reign, now)
   }
@@ -336,7 +338,7 @@ export class Member {
     const isPaired = membership?._tag === "paired"
     const isStuck = role === "host" && !(isPaired ? hasBegun && isUp(membership.other) : this.mayHost)
     const stuckMs = this.since.stuck.lasted(isStuck, nowMs)
-    if (stuckMs < (hasBegun && !isPaired ? 0 : patienceMs)) return
+    if (stuckMs < (hasBegun && !isPaired ? 0 : patienceMs + this.slackMs)) return
     if (this.bond !== null) this.bond.isHosting = false
     this.outputs.push({ _tag: "resign" })
   }

@@ -1,6 +1,7 @@
 /** Runs `core/tab/pair/Member` in an engine. */
 import { Effect, Encoding, FiberHandle, Mailbox } from "effect"
 import { areNarrow } from "../../../core/election/health/Congestion.ts"
+import { defaults } from "../../../core/election/health/Timeouts.ts"
 import { rankOf } from "../../../core/tab/HostChoice.ts"
 import { Member, type Output, type Situation } from "../../../core/tab/pair/Member.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
@@ -66,10 +67,11 @@ const followersOf = (
 /** The node gives its consent when the scope closes. */
 export const start = Effect.fnUntraced(
   function*(context: HostContext, pairing: PairingState, { election, resume, showAll }: Engine) {
-    const { detector, links, self } = context
+    const { config, detector, links, self } = context
     const [queues, randomBytes, { ranMs }] = yield* Effect.all([MessageQueues, SecureRandom, Stalls])
     const watching = yield* FiberHandle.make()
-    const member = new Member(self, pairing.membership, () => Encoding.encodeHex(randomBytes(16)))
+    const slackMs = Math.max(0, config.suspectAfterMs - defaults.suspectAfterMs)
+    const member = new Member(self, pairing.membership, () => Encoding.encodeHex(randomBytes(16)), slackMs)
     const steps = yield* Mailbox.make<Step>()
     const post = (step: Step = looking): void => void steps.unsafeOffer(step)
     let awaited: Extract<Output, { readonly _tag: "await" }>["partner"] = "barred"

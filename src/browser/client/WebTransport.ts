@@ -86,6 +86,7 @@ export const webTransport = async (options: WebOptions, store: TabStore, timeout
     throw new ClientError("invalid", "There is no global WebSocket. Pass one to connect(), such as that of \"ws\".")
   }
   const key = options.key ?? await keyOfLink(store, timeoutMs)
+  // @ts-expect-error As in `connect`. A production page needs no dev server.
   const isScript = !import.meta.env?.PROD && typeof named === "string" && key === "" &&
     globalThis.document === undefined
   const url = isScript ? urlsOfScript(named, timeoutMs) : named

@@ -18,11 +18,10 @@ const examples = filesBelow(root, "docs/examples")
 const fragments = filesBelow(root, "docs/fragments").filter((path) => !path.endsWith(".d.ts"))
 
 test("every block of code is type-checked or run", () => {
-  // test/journeys/browser/templateScripts.long.test.ts runs the templates. The docs quote them whole, or from one level of indentation.
-  const templates = filesBelow(root, "program/templates").map(read).flatMap((
+  // test/journeys/browser/templateScripts.long.test.ts runs the templates. The docs quote files whole, or from one level of indentation.
+  const checked = [...examples, ...fragments, ...filesBelow(root, "program/templates")].map(read).flatMap((
     text
   ) => [text, text.replace(/^ {2}/gm, "")])
-  const checked = [...[...examples, ...fragments].map(read), ...templates]
   // That test runs the page's first block in each listed language.
   const run = new Set(
     [...read("test/journeys/process/eventRelay.ci.test.ts").matchAll(/\bexample\("(\w+)"/g)].map(([, language]) =>

@@ -5,7 +5,7 @@ import type { Rules } from "../core/room/Rules.ts"
 import * as Seats from "../core/room/Seats.ts"
 import type { SeatId } from "../protocol/Ids.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
-import type { Form, GameTypes, PredictionOptions } from "./form/Form.ts"
+import type { Form, GameTypes, PredictionOptions, RewindOptions } from "./form/Form.ts"
 
 export type { Outcome, SeatInput } from "../core/room/Rules.ts"
 
@@ -48,6 +48,8 @@ export interface Game<
   readonly undoVersion?: number
   readonly ordering: "tick" | "committed"
   readonly prediction?: boolean | PredictionOptions
+  /** Set if clients stamp their moves and inputs (`protocol/Stamps.ts`). */
+  readonly rewind?: Omit<RewindOptions<never>, "of">
   readonly prepare?: () => Promise<unknown>
 
   /** The schema of a room's `game`, which is an envelope around the game's own state. */

@@ -52,6 +52,17 @@ const Turn = Schema.Struct({
 })
 export type Turn = typeof Turn.Type
 
+const Rewind = Schema.Struct({
+  /** Oldest first. Each frame has the points of all ticks after the previous frame's, up to its own. */
+  frames: Schema.Array(Schema.Struct({
+    tick: Count,
+    points: Schema.Record({ key: Schema.String, value: Schema.Array(Schema.Number) })
+  })),
+  /** By seat, how far the latest move or input was behind the room, in the unit of `Stamps`. Missing if it was not. */
+  lags: Schema.Record({ key: Schema.String, value: Count })
+})
+export type Rewind = typeof Rewind.Type
+
 /** What a rule learns about its room, apart from accounts. */
 const Facts = Schema.Struct({
   tick: Count,
@@ -92,6 +103,8 @@ const fields = {
   })),
   /** Set in a game with `turns`, from `setup` until its end. */
   turn: added(Turn),
+  /** Set in a game with `rewind`, once its state has changed. */
+  rewind: added(Rewind),
   /** Set with `prediction`, because clients run the rules without the room. */
   facts: optional(Facts)
 }

@@ -26,6 +26,7 @@ const day = 24 * 60 * 60 * 1000
 
 // Importing a test file adds its tests to this suite.
 describe("the tutorial's test", async () => void await import("../../docs/examples/first-game/game.test.ts"))
+describe("the shooter's test", async () => void await import("../../docs/examples/shooter/game.test.ts"))
 describe("the example of an election", async () => void await import("../../docs/examples/election.test.ts"))
 
 test("Pig is played to its end", () => {

@@ -210,7 +210,9 @@ export class Client {
   }
 
   /** Resolves once the action has been applied. */
-  send(action: unknown): Promise<void> {
+  send(move: unknown): Promise<void> {
+    const at = this.play.stamp(this.clock.nowMs())
+    const action = at === null ? move : { at, ...move as object }
     const result = this.nextResult()
     const bytesMax = this.schemas.actionBytesMax ?? this.rules.actionBytesMax
     this.put({ _tag: "action", id: this.lastAction, action, schema: this.schemas.Action, bytesMax })

@@ -15,10 +15,14 @@ import type { SeatId } from "../../protocol/Ids.ts"
 import type { NumberedInput } from "../../protocol/Input.ts"
 import { isShowing } from "../../protocol/RoomName.ts"
 import type { InputRefused, Inputs } from "../../protocol/Session.ts"
+import { hasStamp, stampOf } from "../../protocol/Stamps.ts"
 import type { SharedView } from "../../protocol/View.ts"
 
 /** The game counts as stalled after this long without a new view. */
 export const waitingAfterMs = 400
+
+/** A page that has drawn no frame for this long shows the latest view, if anything. */
+const drawsWithinMs = 1_000
 
 /** How the moving objects of a game are interpolated and predicted. */
 // oxlint-disable-next-line typescript/no-explicit-any -- most games have no private view
@@ -37,7 +41,7 @@ export interface Motion<View, PrivateView = any> {
     | undefined
   /**
    * Which objects are drawn at their predicted positions: only the local player's, or all tracked ones. In a game with
-   * `prediction`, all are.
+   * `prediction`, all are. A game with `rewind` refuses `everything`.
    * @default "own"
    */
   readonly predicts?: "own" | "everything" | undefined
@@ -58,7 +62,10 @@ export interface Motion<View, PrivateView = any> {
 
 // oxlint-disable-next-line typescript/no-explicit-any -- each game has its own view type
 export interface Played extends Motion<any> {
-  readonly game: Viewed & { readonly predictPrivate?: PredictPrivate }
+  readonly game: Viewed & {
+    readonly predictPrivate?: PredictPrivate
+    readonly rewind?: { readonly snapBeyond?: number }
+  }
 }
 
 export interface Drawn {
@@ -99,7 +106,10 @@ export class Play {
   private codec: ViewCodec | null = null
   /** The next ticks, extrapolated by the rules. They are drawn, but never count as confirmed. */
   private foreseen: ReadonlyArray<SharedView> = []
-  private latestInput: { readonly input: unknown } | null = null
+  /** `stamp` is from when the input was set, until it has been sent. */
+  private latestInput: { readonly input: unknown; stamp: number | null } | null = null
+  /** The tick that the latest frame showed. */
+  private drawn: { readonly tick: number; readonly atMs: number } | null = null
   /** What has happened to the connection since the seat was granted. */
   private link: "kept" | "switched" | "lost" = "lost"
   private pushedAtMs = -Infinity
@@ -148,6 +158,25 @@ export class Play {
     return this.seat === null && isShowing(this.shown?.view.room ?? null)
   }
 
+  /** In a game with `rewind`, the moment that the player is looking at (`protocol/Stamps.ts`). Otherwise null. */
+  stamp(nowMs: number): number | null {
+    const { drawn, shown } = this
+    if (this.rules?.rewind === undefined || shown === null) return null
+    return stampOf(drawn !== null && nowMs - drawn.atMs < drawsWithinMs ? drawn.tick : shown.view.clock)
+  }
+
+  /** The inputs that no view has acknowledged, as the game's predictions take them. */
+  private get pending(): InputLedger.Ledger["pending"] {
+    const pending = this.ledger?.pending ?? []
+    return this.rules?.rewind === undefined
+      ? pending
+      : pending.map(([number, input]) => [number, hasStamp(input) ? input.input : input])
+  }
+
+  private get snapBeyond(): number {
+    return this.scene?.snapBeyond ?? this.scene?.game.rewind?.snapBeyond ?? Infinity
+  }
+
   /** Replays and the inspector pause and seek, so their views are drawn as they are. */
   private get isExact(): boolean {
     return this.isRecorded || this.isPaused || this.willJump
@@ -185,6 +214,7 @@ export class Play {
   /** Resets everything for a different room. */
   enter(): void {
     this.shown = null
+    this.drawn = null
     this.isPaused = false
     this.viewedAtMs = -Infinity
     this.unseat()
@@ -258,7 +288,7 @@ export class Play {
       this.noteAbsence(before?.seats[seat]?.away, view.seats[seat]?.away)
     }
     if (this.isRecorded) return this.smoothing.restart()
-    this.privateMotion?.viewed(shown, this.ledger?.pending ?? [], nowMs, this.idles)
+    this.privateMotion?.viewed(shown, this.pending, nowMs, this.idles)
     if (this.predictor === null) this.smooth(view, nowMs)
     else this.predictor.viewed(shown, number, this.ledger?.acknowledged[0] ?? 0, nowMs)
     this.flush(nowMs)
@@ -284,7 +314,7 @@ export class Play {
       if (this.ledger !== null) this.ledger = InputLedger.push(this.ledger, input)[0]
       return this.flush(nowMs)
     }
-    this.latestInput = { input }
+    this.latestInput = { input, stamp: this.stamp(nowMs) }
     // Send at most about one input per tick.
     if (nowMs - this.pushedAtMs >= 700 / this.tickRate) this.push(nowMs)
   }
@@ -295,10 +325,9 @@ export class Play {
     const ledger = before && InputLedger.withoutRefused(before, refusal)
     if (ledger === null || ledger === before) return false
     this.ledger = ledger
-    if (this.latestInput !== null && InputLedger.fingerprintOf(this.latestInput.input) === refusal.fingerprint) {
-      this.latestInput = null
-    }
-    this.predictAgain(ledger, nowMs)
+    const sent = this.latestInput === this.pushed ? before!.pending.at(-1)?.[1] : this.latestInput?.input
+    if (InputLedger.fingerprintOf(sent) === refusal.fingerprint) this.latestInput = null
+    this.predictAgain(nowMs)
     return true
   }
 
@@ -338,7 +367,9 @@ export class Play {
     this.prediction?.assume(game, clock)
     const own = this.prediction?.sample(nowMs) ?? null
     const points = Object.assign(others, own?.points)
-    return { view: own === null ? game : own.view, points, ...this.privateMotion?.draw(points, nowMs) }
+    const drawn = { view: own === null ? game : own.view, points, ...this.privateMotion?.draw(points, nowMs) }
+    this.drawn = { tick: this.smoothing.clock ?? this.privateMotion?.clock ?? clock, atMs: nowMs }
+    return drawn
   }
 
   private pushed: { readonly input: unknown } | null = null
@@ -348,11 +379,14 @@ export class Play {
     if (ledger === null || latestInput === null) return
     this.pushed = latestInput
     this.pushedAtMs = nowMs
-    const [pushed, number] = InputLedger.push(ledger, latestInput.input)
+    const { input } = latestInput
+    const stamp = hasStamp(input) ? null : latestInput.stamp ?? this.stamp(nowMs)
+    latestInput.stamp = null
+    const [pushed, number] = InputLedger.push(ledger, stamp === null ? input : { "~at": stamp, input })
     this.ledger = pushed
     if (number !== null) {
-      this.prediction?.want(number, latestInput.input, nowMs)
-      this.privateMotion?.prediction?.want(number, latestInput.input, nowMs)
+      this.prediction?.want(number, input, nowMs)
+      this.privateMotion?.prediction?.want(number, input, nowMs)
     }
     this.flush(nowMs)
   }
@@ -365,18 +399,19 @@ export class Play {
     if (hearing === "adopted") {
       this.prediction = this.freshPrediction()
       this.pushed = null
-    } else if (hearing !== "ok") this.predictAgain(inputs.ledger, nowMs)
+    } else if (hearing !== "ok") this.predictAgain(nowMs)
     const { game, clock } = shown.view
     if (nowMs > -Infinity) this.prediction?.push(game, clock, inputs.ledger.acknowledged[0], nowMs)
   }
 
-  private predictAgain({ pending }: InputLedger.Ledger, nowMs: number): void {
+  private predictAgain(nowMs: number): void {
+    const { pending } = this
     this.prediction?.restartWith(pending, nowMs)
     this.privateMotion?.prediction?.restartWith(pending, nowMs)
   }
 
   private freshSmoothing(): Smoothing {
-    return new Smoothing({ tickRate: this.tickRate, snapBeyond: this.scene?.snapBeyond ?? Infinity })
+    return new Smoothing({ tickRate: this.tickRate, snapBeyond: this.snapBeyond })
   }
 
   private restartPredictors(): void {
@@ -386,6 +421,7 @@ export class Play {
       : null
     this.privateMotion = seat === null || scene?.trackPrivate === undefined ? null : new PrivateMotion({
       ...scene,
+      snapBeyond: this.snapBeyond,
       seat,
       tickRate,
       track: scene.trackPrivate,
@@ -395,7 +431,7 @@ export class Play {
     })
     if (shown === null) return
     this.predictor?.viewed(shown, undefined, 0, this.viewedAtMs)
-    this.privateMotion?.viewed(shown, this.ledger?.pending ?? [], this.viewedAtMs, this.idles)
+    this.privateMotion?.viewed(shown, this.pending, this.viewedAtMs, this.idles)
   }
 
   /** The mistake recurs with every view, so it is reported only once. */
@@ -427,7 +463,7 @@ export class Play {
         if (own === undefined) return {}
         return scene?.predicts === "everything" ? all : { [seat]: own }
       },
-      snapBeyond: scene?.snapBeyond ?? Infinity,
+      snapBeyond: this.snapBeyond,
       aheadMsMax: scene?.aheadMsMax,
       unsentTicks: this.foreseenTicks
     })

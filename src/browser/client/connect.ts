@@ -341,6 +341,12 @@ export const connectIn = async <G extends AnyGame>(
   if (![undefined, true, false, "lobby"].includes(options.roomList)) {
     throw new ClientError("invalid", "roomList must be true, false or \"lobby\".")
   }
+  if (options.predicts === "everything" && options.game.rewind !== undefined) {
+    throw new ClientError(
+      "invalid",
+      "With predicts: \"everything\", the page draws no past for the game's rewind to restore."
+    )
+  }
   const { autoJoin = true, resume, spectate } = options
   if (tab !== null && (options.quickMatch || options.game.Effect !== undefined)) {
     throw new ClientError("invalid", "Quick match and effects need a server, but this game runs between tabs.")

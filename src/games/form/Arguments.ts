@@ -11,6 +11,7 @@ import { hashedAs } from "../../protocol/Unhashed.ts"
 import { orNull, Problem } from "../standard/Library.ts"
 import { type Argument, foreignArgument } from "../StandardSchemas.ts"
 import type { Named, Plan } from "./Plan.ts"
+import { Stamp } from "./Rewind.ts"
 
 type AnySchema = Schema.Schema.AnyNoContext
 
@@ -33,11 +34,13 @@ const effectArgument = (Arg: AnySchema): Argument | null => {
 const argumentOf = ({ Arg, takes }: Named): Argument | null =>
   Arg === undefined ? null : foreignArgument(takes?.Arg) ?? effectArgument(Arg)
 
-const unionOf = (moves: ReadonlyArray<readonly [string, Schema.Struct.Field | undefined]>): AnySchema =>
-  Schema.Union(...moves.map(([name, arg]) => Schema.Struct({ move: Schema.Literal(name), ...arg && { arg } }))) as never
-
 /** The schema of the moves that clients may send, and how the host parses them if any needs that. */
 export const actionsOf = ({ form, lobbyMoves, moves }: Plan): { Action?: AnySchema; parsing?: MoveParsing } => {
+  const stamp = form.rewind && { at: Schema.optionalWith(Stamp, { exact: true }) }
+  const unionOf = (named: ReadonlyArray<readonly [string, Schema.Struct.Field | undefined]>): AnySchema =>
+    Schema.Union(
+      ...named.map(([name, arg]) => Schema.Struct({ move: Schema.Literal(name), ...arg && { arg }, ...stamp }))
+    ) as never
   const all = [...moves, ...lobbyMoves].map(([name, rule]) => ({ name, Arg: rule.Arg, argument: argumentOf(rule) }))
   if (all.length === 0) return {}
   const Unparsed = unionOf(all.map(({ Arg, argument, name }) => [name, argument?.Unparsed ?? Arg]))
@@ -64,22 +67,25 @@ export const actionsOf = ({ form, lobbyMoves, moves }: Plan): { Action?: AnySche
   const Parsed = Schema.Struct({
     parsed: Schema.Literal(true),
     move: Schema.Literal(...parsers.keys()),
-    arg: Schema.optionalWith(Schema.Unknown, { exact: true })
+    arg: Schema.optionalWith(Schema.Unknown, { exact: true }),
+    ...stamp
   })
   const Unchecked = unionOf([...parsers.keys()].map((name) => [name, Schema.optional(Schema.Unknown)]))
 
   const parse = (action: unknown): unknown => {
     if (!isRecord(action)) return action
-    const { arg, move } = action
+    const { arg, move, ...stamped } = action
     if (!parsers.has(move as string)) return action
     const result = fitsExactly(Unchecked, action) ? orNull(() => parsed(move as string, arg)) : null
     // No schema accepts `parsed: false`, so the move is refused in its turn, and whatever the schema throws is reported.
-    return result === null || result instanceof Problem ? { ...action, parsed: false } : { ...result, parsed: true }
+    return result === null || result instanceof Problem
+      ? { ...action, parsed: false }
+      : { ...result, ...stamped, parsed: true }
   }
 
   return {
     Action: unionOf(all.map(({ Arg, argument, name }) => [name, argument ? sent(name, argument) : Arg]))
       .annotations(hashedAs(Unparsed)),
-    parsing: { Logged: Schema.Union(Parsed, Unparsed), parse }
+    parsing: { Logged: Schema.Union(Parsed as never as AnySchema, Unparsed), parse }
   }
 }

@@ -274,6 +274,15 @@ export class Call {
     return this.generator.dice
   }
 
+  seen(seat: number): Record<string, Array<number>> {
+    const { before, occasion: { kind, rule }, plan: { rewinder } } = this
+    if (rewinder === null) throw new TypeError("ctx.seen requires the game to set rewind.")
+    if (before[stateKey] === null || kind === "migration") throw new TypeError(`${rule} cannot use ctx.seen.`)
+    seatsOf("ctx.seen: its argument", [seat])
+    this.hasReadClock = true
+    return rewinder.seen(before, seat, this.facts.tick)
+  }
+
   after(ms: number, name: string, options: unknown = {}): void {
     const given = optionsOf("after", options, ["seat", "key", "arg", "keepsDate"])
     const [seat] = "seat" in given ? seatsOf("ctx.after: seat", [given["seat"]]) : []
@@ -569,6 +578,7 @@ const methods = [
   "player",
   "next",
   "account",
+  "seen",
   "after",
   "cancel",
   "timeLeft",

@@ -21,7 +21,7 @@ import { viewRules } from "./Views.ts"
 const given = <A extends object>(members: A): A =>
   Object.fromEntries(Object.entries(members).filter(([, member]) => member !== undefined)) as A
 
-const schemasOf = ({ form }: Plan): Partial<AnyGame> => {
+const schemasOf = ({ form, rewinder }: Plan): Partial<AnyGame> => {
   const State = lenientSchema(form.State)!
   const Summary = effectSchema(form.Summary)
   return given({
@@ -29,7 +29,7 @@ const schemasOf = ({ form }: Plan): Partial<AnyGame> => {
     View: Schema.NullOr(form.view === undefined ? State : effectSchema(form.View) ?? Schema.Unknown),
     PrivateView: form.privateView && (effectSchema(form.PrivateView) ?? Schema.Unknown),
     Summary: Summary && Schema.NullOr(Summary),
-    Input: adaptedAs("Input", form.Input) ?? Schema.Null,
+    Input: rewinder?.Input ?? adaptedAs("Input", form.Input) ?? Schema.Null,
     ...Object.fromEntries(
       (["Event", "Effect", "Answer", "AccountData", "Command"] as const).map((
         name
@@ -98,6 +98,7 @@ const membersOf = (plan: Plan): Pick<AnyGame, "has" | "moves" | "written"> => {
       ) => [name, { rule: rule.path, hasArg: rule.Arg !== undefined, scope: scopeOf(plan, name, rule) }])
     ),
     written: Object.fromEntries([
+      ...form.rewind ? [["rewind.of", form.rewind.of]] : [],
       ...functions.flatMap(([name, rule]) => /^[a-z]/.test(name) ? [[name, marksOf(rule as Run).run]] : []),
       ...[...allMoves, ...timers].map(([, { path, run }]) => [path, run])
     ])
@@ -135,6 +136,7 @@ export const compile = (form: Form): AnyGame => {
     ...schemasOf(plan),
     ...actionsOf(plan),
     ...views,
+    ...form.rewind && { rewind: given({ ms: form.rewind.ms, snapBeyond: form.rewind.snapBeyond }) },
     ...!plan.predicts && { hasSecrets: true },
     ...migrations && {
       migrations: Object.fromEntries(

@@ -118,6 +118,11 @@ export interface Context<Types extends Partial<ContextTypes> = ContextTypes> {
   /** False in log entries of 0.6.0 or earlier, which must keep their results. @internal */
   readonly isDated: boolean
   readonly random: Dice
+  /**
+   * Copies of the points of `rewind.of`, as this player's page drew them when it sent the player's latest move or input.
+   * Objects that no longer exist are left out.
+   */
+  seen(seat: number): Record<string, Array<number>>
 
   /** Null in a game without `turns`, in `setup` before `ctx.turn`, and after the end. */
   readonly currentTurn: CurrentTurn | null

@@ -37,6 +37,7 @@ const problemOf = (plan: Plan, game: AnyGame): string | null => {
   if (mismatch !== null) return `the result of setup does not match the State schema: ${mismatch}`
   const required = notPlainField(lenientSchema(form.State)!, envelope[stateKey])
   if (required !== null) return required
+  plan.rewinder?.pointsOf(envelope[stateKey])
   const shown = form.View && schemaProblem(effectSchema(form.View)!, game.view(envelope), true)
   return shown ? `the result of view does not match the View schema: ${shown}` : null
 }

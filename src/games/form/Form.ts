@@ -1,4 +1,5 @@
 /** The argument of `game`, whose types follow from its schemas. */
+import type { Points } from "../../core/client/smoothing/Smoothing.ts"
 import type { BotContext } from "../../core/host/Bot.ts"
 import type { AbsenceTimes, Answer, ErasedAccount, Lifetime, RateLimit, SeatInput } from "../../core/room/Rules.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
@@ -74,6 +75,15 @@ export interface PredictionOptions {
 export interface TurnOptions {
   /** The time limit of each turn, unless `ctx.turn` gives another. @default none */
   readonly ms?: number
+}
+
+export interface RewindOptions<State> {
+  /** How far back a player's aim may count, up to 1,000. It must cover the round trip and about two ticks. */
+  readonly ms: number
+  /** The positions that players aim at, by name, as the page's `track` returns them. */
+  readonly of: (state: State) => Points
+  /** An object that moves farther than this in one tick has been teleported. It is also the page's default. */
+  readonly snapBeyond?: number
 }
 
 export interface PlayerCount {
@@ -161,6 +171,11 @@ export interface Rulebook<State, Input, View, PrivateView, Value, Command, Summa
   readonly onCommand?: (state: Changed<State>, command: Changed<Command>, ctx: Context<Types>) => void
   /** Removes an erased account's data, after `leave`. With this rule, `erase` keeps the rooms that others have used. */
   readonly onErase?: (state: Changed<State>, account: ErasedAccount, ctx: Context<Types>) => void
+  /**
+   * Lag compensation: keeps the recent positions of objects, so that `ctx.seen` can return them as a player saw them.
+   * @example rewind: { ms: 300, of: (state) => ({ duck: [state.duck.x, state.duck.y] }) }
+   */
+  readonly rewind?: RewindOptions<NoInfer<State>>
   /** What `listOwnRooms` tells this seat's player. At most 256 bytes. Before the first match, the summary is null. */
   readonly summary?: (state: NoInfer<State>, seat: number) => Result<Summary, Hint>
   /** What must hold after every event. Only `simulate` checks it. Return false or a sentence if it does not hold. */

@@ -66,6 +66,7 @@ const members: Readonly<Record<keyof Form, Kind>> = {
   prepare: "rule",
   privateView: "rule",
   rateLimit: "other",
+  rewind: "other",
   roundWinner: "rule",
   scores: "rule",
   setup: "rule",
@@ -112,6 +113,7 @@ const requirements: ReadonlyArray<readonly [keyof Form, keyof Form]> = [
   ["PrivateView", "privateView"],
   ["View", "view"],
   ["Input", "step"],
+  ["rewind", "step"],
   ["summary", "Summary"],
   ["Summary", "summary"],
   ["Command", "onCommand"],
@@ -137,7 +139,8 @@ const ofTicks: ReadonlyArray<keyof Form> = [
   "onWake",
   "Options",
   "PlayerOptions",
-  "predictPrivate"
+  "predictPrivate",
+  "rewind"
 ]
 
 function* unknownIn(path: string, given: unknown, known: ReadonlyArray<string>): Iterable<string> {
@@ -318,6 +321,18 @@ function* inPrediction(form: Form): Iterable<string> {
   }
 }
 
+function* inRewind({ prediction, rewind }: Form): Iterable<string> {
+  if (rewind === undefined) return
+  yield* unknownIn("rewind", rewind, ["ms", "of", "snapBeyond"])
+  const { ms, of, snapBeyond = 1 } = rewind
+  if (!isCountUpTo(ms, 1_000)) yield `rewind.ms is ${ms}, but must be whole milliseconds from 1 to 1000`
+  if (typeof of !== "function") yield "rewind.of must be a function"
+  if (!(snapBeyond > 0)) yield `rewind.snapBeyond is ${snapBeyond}, but must be a positive number`
+  if (prediction) {
+    yield "with prediction, pages draw the other players in the present, so there is nothing to rewind. Remove rewind, or use predict instead of prediction"
+  }
+}
+
 function* inLifetime(form: Form): Iterable<string> {
   if (form.lifetime === undefined) return
   yield* unknownIn("lifetime", form.lifetime, ["roomMs", "seatMs"])
@@ -375,6 +390,7 @@ function* inRateLimit({ rateLimit = false }: Form): Iterable<string> {
 function* inForm(form: Form): Iterable<string> {
   const { moves = {}, ordering, predictMoves, shownTimers = [], timers = {} } = form
   yield* inMembers(form)
+  yield* inRewind(form)
   yield* inRules("moves", moves)
   yield* inRules("timers", timers)
   yield* inLobby(form)

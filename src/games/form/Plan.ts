@@ -4,6 +4,7 @@ import type { RoomOptions } from "../../protocol/Match.ts"
 import { adapted, adaptedLeniently } from "../StandardSchemas.ts"
 import type { Form, PlayerCount, TurnOptions } from "./Form.ts"
 import { type Marked, marksOf, type Run } from "./Marks.ts"
+import { Rewinder } from "./Rewind.ts"
 
 export interface Named extends Marked {
   /** Such as `moves.bid`. */
@@ -24,6 +25,8 @@ export interface Plan {
   readonly lobbyTimers: ReadonlyMap<string, Named>
   /** Null if the game has no turns. */
   readonly turns: TurnOptions | null
+  /** Null without `rewind`. */
+  readonly rewinder: Rewinder | null
 }
 
 // Stored matches depend on these defaults, so they never change.
@@ -57,9 +60,10 @@ export const planOf = (form: Form): Plan => {
   const { players = {} } = form
   const fixed = typeof players === "function" ? {} : players
   const { min = 1, max = Math.max(min, usualSeatsMax) } = fixed
+  const { tickRate = usualTickRate } = form
   return {
     form,
-    tickRate: form.tickRate ?? usualTickRate,
+    tickRate,
     hasLobby: hasLobby(form),
     isCommitted: form.ordering === "committed",
     predicts: Boolean(form.prediction),
@@ -68,6 +72,7 @@ export const planOf = (form: Form): Plan => {
     lobbyMoves: named("lobby.moves", form.lobby?.moves),
     timers: named("timers", form.timers),
     lobbyTimers: named("lobby.timers", form.lobby?.timers),
-    turns: form.turns === true ? {} : form.turns || null
+    turns: form.turns === true ? {} : form.turns || null,
+    rewinder: form.rewind === undefined ? null : new Rewinder(form, form.rewind, tickRate)
   }
 }

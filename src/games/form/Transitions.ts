@@ -21,6 +21,8 @@ import { TimerTable } from "./TimerTable.ts"
 export interface Move {
   readonly move: string
   readonly arg?: unknown
+  /** Its stamp, in a game with `rewind`. */
+  readonly at?: number
 }
 
 /** Clients that predict call a rule without the room. */
@@ -97,6 +99,7 @@ class Progress {
     if (this.refusal !== null) return unchanged(this.first, this.refusal)
     this.passTurns()
     if (this.isOver && this.facts.originMs !== undefined) this.decide()
+    this.keepPoints()
     const { envelope, first, hasReadClock, plan } = this
     const atMs = envelope.timers[0]?.atMs ?? null
     const isMoved = (setsAlarm || atMs !== (first.timers[0]?.atMs ?? null)) && hasTimers(plan)
@@ -107,6 +110,11 @@ class Progress {
       refusal: null,
       hasReadClock
     }
+  }
+
+  /** Notes which moment this seat's player was looking at. */
+  stamp(seat: SeatId, stamp: number | undefined): void {
+    this.envelope = this.plan.rewinder?.stamped(this.envelope, seat, stamp, this.facts.tick) ?? this.envelope
   }
 
   /** Uses the context of a rule that the game has not written. */
@@ -240,6 +248,15 @@ class Progress {
     }
   }
 
+  /** A change between two ticks replaces the view of the earlier one, so the old state lasted until the tick before that. */
+  private keepPoints(): void {
+    const { rewinder } = this.plan
+    const state = this.first[stateKey]
+    if (rewinder === null || state === null || state === this.envelope[stateKey]) return
+    this.enter?.("rewind.of")
+    this.envelope = rewinder.replaced(this.envelope, state, this.facts.tick + this.ticksAhead - 1)
+  }
+
   private decide(): void {
     if (this.envelope.result!.winner === undefined) this.enter?.("scores")
     this.envelope = withFinalResult(this.plan.form, this.envelope)
@@ -321,6 +338,7 @@ export class Transitions {
     const timers = before.timers.filter((timer) => timer.seat !== seat)
     progress.envelope = { ...before, seats, timers, ...before.turn && { turn: withoutMover(before.turn, seat) } }
     this.runFor(progress, "leave", seat)
+    progress.stamp(seat, undefined)
     if (seats.length === 1 && this.plan.hasLobby && this.plan.playersFor(progress.facts.options).min > 1) {
       progress.use("leave", (call) => call.end({ winner: seats[0]! }))
     }
@@ -336,8 +354,11 @@ export class Transitions {
   }
 
   /** It runs the timers too, so that clients predict them. */
-  private step(progress: Progress, inputs: ReadonlyArray<SeatInput<unknown>>): Transition {
+  private step(progress: Progress, given: ReadonlyArray<SeatInput<unknown>>): Transition {
     const { envelope: before, facts } = progress
+    const received = this.plan.rewinder?.received(before, given, facts.tick)
+    const inputs = received?.inputs ?? given
+    progress.envelope = received?.envelope ?? before
     progress.ticksAhead = 1
     if (this.stepRule !== undefined && !progress.isOver) {
       progress.run(this.stepRule, [inputs], { rule: "step", isRepeatable: true, ticksAhead: 1 })
@@ -350,7 +371,7 @@ export class Transitions {
   }
 
   /** A spectator has a name and no seat. */
-  private move(progress: Progress, { arg, move }: Move, by: SeatId | string, spectator?: Spectator): Transition {
+  private move(progress: Progress, { arg, at, move }: Move, by: SeatId | string, spectator?: Spectator): Transition {
     const { envelope: before, facts } = progress
     const inLobby = this.plan.lobbyMoves.get(move)
     const rule = inLobby ?? this.plan.moves.get(move)!
@@ -369,6 +390,7 @@ export class Transitions {
     if (stage !== "playing" || !mayMove) return unchanged(before, notPlaying[stage])
     const needsTurn = this.plan.turns !== null && before.turn !== undefined && !rule.isForEveryone && !rule.isOutOfTurn
     if (needsTurn && !waitsFor(before.turn, by as SeatId)) return unchanged(before, "It is not your turn.")
+    if (before.seats.includes(by as SeatId)) progress.stamp(by as SeatId, at)
     const isOutside = typeof by === "number" && !before.seats.includes(by)
     const outsider = isOutside && { seat: null, name: facts.players.find(({ seat }) => seat === by)?.name }
     progress.run(rule, given, { ...occasion, ...outsider, kind: "move" })

@@ -30,7 +30,8 @@ export const upgradeOf = (plan: Plan, factRules: FactRules, from: number, upgrad
     : upgrade
   const { form } = plan
   const rule = `migrations[${from}]`
-  const convert = (old: Envelope, room: RoomState): Envelope => {
+  // The next version may have other objects, so the history of their positions begins again.
+  const convert = ({ rewind: _, ...old }: Envelope, room: RoomState): Envelope => {
     const kept = old.lobby === null || lobby === undefined ? old.lobby : lobby(old.lobby)
     const isLast = from + 1 === form.version
     const before = {

@@ -31,6 +31,7 @@ import type { AppliedInput, EventOf, SeatRecord } from "../../protocol/Event.ts"
 import { Epoch, type InputNumber, mainRoom, PeerId, type SeatId, type Seq, type TokenHash } from "../../protocol/Ids.ts"
 import type { RoomOptions, Stage } from "../../protocol/Match.ts"
 import { type Envelope, turnTimer } from "../../protocol/RuleEnvelope.ts"
+import { stampOf } from "../../protocol/Stamps.ts"
 import { checkSleep, matching, sleptMsMin, StateGuard, valid, warn } from "./Checks.ts"
 import { replayed } from "./Recorded.ts"
 import { migratedRoom } from "./Saved.ts"
@@ -57,6 +58,7 @@ class LocalRoom {
   private readonly memories = new Memories()
   private readonly inputs: Array<readonly [seat: SeatId, input: unknown]> = []
   private readonly random: () => number
+  private readonly delaysMs = new Map<number, number>()
   private seq = 1
 
   constructor(private readonly game: AnyGame, given: TestRoomOptions) {
@@ -256,11 +258,12 @@ class LocalRoom {
     if (typeof by === "string" && !this.game.has.spectatorMoves) {
       return "Spectators cannot act in this game."
     }
+    const stamp = this.stampOf(by)
     const move = (action as { readonly move: string }).move
     this.apply(`the move ${move}`, {
       _tag: "actions",
       by,
-      actions: [action],
+      actions: [stamp === null ? action : { ...action as object, at: stamp }],
       batch: { sender: typeof by === "string" ? digest(by) as TokenHash : sender, number: this.room.seq }
     })
     const [refusal] = this.room.receipts!.kept.at(-1)!.refusals
@@ -268,8 +271,21 @@ class LocalRoom {
     return refusal?.[1] ?? null
   }
 
-  input(seat: number, input: unknown): void {
-    this.inputs.push([this.taken(seat).seat, valid("input", input, this.game.Input)])
+  delay(seat: number, ms: number): void {
+    if (this.game.rewind === undefined) throw new TypeError("This game defines no rewind.")
+    if (!(ms >= 0)) throw new RangeError(`A delay is a number of milliseconds, but got ${ms}.`)
+    this.delaysMs.set(this.taken(seat).seat, ms)
+  }
+
+  private stampOf(by: number | string): number | null {
+    const delayMs = this.delaysMs.get(by as number)
+    return delayMs === undefined ? null : stampOf(this.room.clock - delayMs * this.game.tickRate / 1_000)
+  }
+
+  input(seat: number, given: unknown): void {
+    const input = valid("input", given, this.game.Input)
+    const stamp = this.stampOf(seat)
+    this.inputs.push([this.taken(seat).seat, stamp === null ? input : { "~at": stamp, input }])
     if (this.game.ordering === "committed") this.step()
   }
 

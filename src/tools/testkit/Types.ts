@@ -87,6 +87,8 @@ export interface TestRoom<G extends AnyGame> {
   back(seat: number): void
   /** Sends an input for the next tick. A committed game applies it at once. */
   input(seat: number, input: G["Input"]["Type"]): void
+  /** From now on, this player's moves and inputs are aimed at the room as it was `ms` earlier. The game needs `rewind`. */
+  delay(seat: number, ms: number): void
   /** Applies a command, as the backend would send it. Returns the reason for a refusal, or null. */
   command(command: NonNullable<G["Command"]>["Type"]): string | null
   /** Erases an account, as the backend would: it loses its seat, and then `onErase` runs. */

@@ -53,6 +53,11 @@ export class PrivateMotion {
     return this.latest?.points
   }
 
+  /** See `Smoothing.clock`. */
+  get clock(): number | null {
+    return this.smoothing.clock
+  }
+
   reconnected(): void {
     this.hasReconnected = true
   }

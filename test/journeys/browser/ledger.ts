@@ -44,6 +44,8 @@ export interface Seen {
   readonly restated: number
   /** How often the open page has seen its own seat go away since the previous view. */
   readonly absences: number
+  /** How often the open page has begun to reconnect so far. */
+  readonly reconnects: number
   readonly epoch: number
   readonly hosts: boolean
   readonly seat: number
@@ -121,14 +123,18 @@ export const longestGapMs = ({ seen }: Viewer, sinceMs: number): number =>
 
 /**
  * A view acknowledges every input in it, so all views must belong to one history. A client sends its held input
- * again only after its seat has gone away while it was playing.
+ * again only after its seat has gone away while it was playing, or after a reconnect that its page was told of.
  */
 export const checkHistory = (players: ReadonlyArray<Viewer>): void => {
   const hashes = new Map<number, number>()
   for (const { seen, tab } of players) {
     assert.deepEqual(tab?.errors ?? [], [])
     const absences = seen.reduce((sum, one) => sum + one.absences, 0)
-    assert.ok((seen.at(-1)?.restated ?? 0) <= absences, "a held input was applied again although its seat was not away")
+    const { reconnects = 0, restated = 0 } = seen.at(-1) ?? {}
+    assert.ok(
+      restated <= absences + reconnects,
+      `a held input was applied ${restated} more times, after ${absences} absences and ${reconnects} reconnects`
+    )
     for (const [at, { count, hash, repeats, seat, tick }] of seen.entries()) {
       const before = seen[at - 1] ?? seen[0]!
       assert.ok(tick >= before.tick, `the clock went back from ${before.tick} to ${tick}`)

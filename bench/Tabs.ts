@@ -69,24 +69,40 @@ const during = <A>(what: string, step: Promise<A>): Promise<A> =>
     throw new BenchError({ detail: `Cannot ${what}: ${error instanceof Error ? error.message : error}` })
   })
 
-const measure = async (browser: Browser, site: Site.Site, other: Site.Site | null, given: Given) => {
-  const { rate, rounds, tabs, trysteroRounds } = given
+/** The costs and failovers of one build. */
+const measureGame = async (browser: Browser, site: Site.Site, given: Given, onFailover: (ending: string) => void) => {
+  const game = await during(`open ${given.tabs} tabs of the game`, Hostless.start(browser, site, given.tabs))
+  const costs = await during("measure the game's tabs", costsOf(browser, game, given))
   const samples = endings.map((ending) => ({
     ending,
-    failovers: [] as Array<{ readonly pauseMs: number; readonly resumedMs: number }>,
-    noticesMs: [] as Array<number>
+    failovers: [] as Array<Awaited<ReturnType<typeof game.failover>>>
   }))
-  const total = endings.length * (rounds + trysteroRounds)
-  let done = 0
-  const game = await during(`open ${tabs} tabs of the game`, Hostless.start(browser, site, tabs))
-  const costs = await during("measure the game's tabs", costsOf(browser, game, given))
-  for (let round = 0; round < rounds; round++) {
+  for (let round = 0; round < given.rounds; round++) {
     for (const { ending, failovers } of samples) {
       failovers.push(await during(`measure the failover after the hosting tab was ${ending}`, game.failover(ending)))
-      Figures.progress(++done, total, `hosting tab ${ending}`)
+      onFailover(ending)
     }
   }
   await closeAll(game.tabs())
+  return {
+    ...costs,
+    joinMs: Figures.distribution(game.joinsMs, 0),
+    endings: samples.map(({ ending, failovers }) => ({
+      ending,
+      pauseMs: Figures.distribution(failovers.map(({ pauseMs }) => pauseMs), 0),
+      resumedMs: Figures.distribution(failovers.map(({ resumedMs }) => resumedMs), 0)
+    }))
+  }
+}
+
+const measure = async (browser: Browser, site: Site.Site, other: Site.Site | null, given: Given) => {
+  const { rate, rounds, tabs, trysteroRounds } = given
+  const samples = endings.map((ending) => ({ ending, noticesMs: [] as Array<number> }))
+  const total = endings.length * (rounds * (other === null ? 1 : 2) + trysteroRounds)
+  let done = 0
+  const onFailover = (ending: string): void => Figures.progress(++done, total, `hosting tab ${ending}`)
+  const ours = await measureGame(browser, site, given, onFailover)
+  const beside = other && await during("measure the other clone", measureGame(browser, other, given, onFailover))
   for (let round = 0; round < trysteroRounds; round++) {
     for (const { ending, noticesMs } of samples) {
       noticesMs.push(
@@ -104,20 +120,10 @@ const measure = async (browser: Browser, site: Site.Site, other: Site.Site | nul
   return {
     tabs,
     rate,
-    ...costs,
+    ...ours,
     star,
-    beside: other &&
-      await during(
-        "measure the other clone",
-        Hostless.start(browser, other, tabs).then((its) => costsOf(browser, its, given))
-      ),
-    joinMs: Figures.distribution(game.joinsMs, 0),
-    endings: samples.map(({ ending, failovers, noticesMs }) => ({
-      ending,
-      pauseMs: Figures.distribution(failovers.map(({ pauseMs }) => pauseMs), 0),
-      resumedMs: Figures.distribution(failovers.map(({ resumedMs }) => resumedMs), 0),
-      trysteroMs: Figures.distribution(noticesMs, 0)
-    }))
+    beside,
+    endings: ours.endings.map((one, at) => ({ ...one, trysteroMs: Figures.distribution(samples[at]!.noticesMs, 0) }))
   }
 }
 
@@ -155,6 +161,10 @@ const describe = (report: Awaited<ReturnType<typeof measure>>): string =>
         Figures.row(`${ending}: pause in play`, pauseMs),
         Figures.row(`${ending}: until play resumes`, resumedMs),
         Figures.row(`${ending}: until Trystero notices`, trysteroMs)
+      ]).filter((row) => row.at(-1) !== "0"),
+      ...(report.beside?.endings ?? []).flatMap(({ ending, pauseMs, resumedMs }) => [
+        Figures.row(`other clone, ${ending}: pause in play`, pauseMs),
+        Figures.row(`other clone, ${ending}: until play resumes`, resumedMs)
       ]).filter((row) => row.at(-1) !== "0")
     ]),
     "A closed tab gets beforeunload and pagehide, a dismissed one only pagehide, and a killed one SIGKILL.\n"

@@ -94,7 +94,7 @@ export class Finder {
     return pending !== null
   }
 
-  find(wanted: Extract<Find["wanted"], { readonly _tag: "own" }>): Promise<Exclude<Found, RoomId>>
+  find(wanted: Extract<Find["wanted"], { readonly _tag: "own" }>): Promise<Extract<Found, ReadonlyArray<unknown>>>
   find(wanted: Find["wanted"]): Promise<RoomId>
   find(wanted: Find["wanted"]): Promise<Found> {
     this.cancel(replaced())

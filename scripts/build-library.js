@@ -2,6 +2,7 @@
 /** Compiles the library's modules to JavaScript. Names and comments stay, for stack traces and debuggers. */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs"
 import { dirname, join, resolve, sep } from "node:path"
+import { pathToFileURL } from "node:url"
 import { transformSync } from "rolldown/utils"
 
 const root = resolve(import.meta.dirname, "..")
@@ -33,4 +34,14 @@ for (const path of modules) {
   })
   if (errors.length > 0) throw new Error(`src/${path}: ${errors.map(({ message }) => message).join("\n")}`)
   write(path.replace(/\.tsx?$/, ".js"), code)
+}
+
+/** @param {string} path */
+const load = (path) => import(pathToFileURL(resolve(given, path)).href)
+
+// Each of these modules is replaced by its exports as data, so that a client gets them without Effect.
+const { moduleOf } = await load("protocol/described/Source.js")
+for (const path of modules.filter((one) => one.endsWith(".inlined.ts"))) {
+  const built = path.replace(/\.ts$/, ".js")
+  write(built, `// Generated from src/${path}.\n${moduleOf(await load(built))}`)
 }

@@ -32,7 +32,7 @@ const mayImport = {
   "tools/testkit": pure,
   "tools/transportkit": engine,
   "tools/simulation": engine,
-  "tools/vite": ["protocol", "core", "layers"],
+  "tools/vite": [...pure, "layers"],
   "tools/inspector": contracts,
   "showcase/games": pure,
   "showcase/eventrelay": engine,

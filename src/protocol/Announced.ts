@@ -3,34 +3,11 @@
  * misses none when a view is lost or skipped, or when the host changes.
  */
 import { Schema } from "effect"
+import type { Announced } from "./AnnouncedPages.ts"
 import { Clock, Count, Seq } from "./Ids.ts"
 import { optional } from "./Optional.ts"
 
-export interface Announcement {
-  /** The event of the room's log whose rule announced it. */
-  readonly seq: Seq
-  /** The room's clock after that event. */
-  readonly tick: Clock
-  /** In a seat's list, the number of the last event for everyone before this one. */
-  readonly after?: number
-  readonly event: unknown
-}
-
-/** The recent events for everyone, or for one seat. Each list has its own numbers, and reveals nothing about another. */
-export interface Announced {
-  /** The numbers of the oldest and the newest event that are kept. A list's first event has the number 1. */
-  readonly first: number
-  readonly last: number
-  /** The `seq` of the newest event that is no longer kept, or 0. */
-  readonly forgottenUpTo: Seq
-  /** The events by `pageOf` their number, then by number. A delta spends only one bit on a page that has not changed. */
-  readonly pages: { readonly [page: string]: { readonly [number: string]: Announcement } }
-}
-
-export const pageOf = (number: number): number => Math.floor(number / 16)
-
-export const announcementAt = ({ pages }: Announced, number: number): Announcement | undefined =>
-  pages[pageOf(number)]?.[number]
+export { type Announced, type Announcement, announcementAt, pageOf } from "./AnnouncedPages.ts"
 
 const keyed = (value: Schema.Schema.AnyNoContext) => Schema.Record({ key: Schema.String, value })
 

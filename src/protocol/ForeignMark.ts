@@ -1,8 +1,8 @@
 /** Marks the Effect schema that stands for a schema of another library. */
-import { SchemaAST } from "effect"
+import type { SchemaAST } from "effect"
 
 /** A registered symbol, because a game's bundle may contain its own copy of this module. */
-const key = Symbol.for("hostless/Foreign")
+export const foreignKey = Symbol.for("hostless/Foreign")
 
 export interface Foreign {
   /** See `Outline.ts`. Null if the library has no JSON Schema for it. */
@@ -15,10 +15,7 @@ export interface Foreign {
   readonly faultIn: (value: unknown) => ReadonlyArray<PropertyKey> | null
 }
 
-/** Stands in for a value that does not fit its outline. */
-export const anything: SchemaAST.AST = SchemaAST.unknownKeyword
+export const foreignMark = (foreign: Foreign): { readonly [foreignKey]: Foreign } => ({ [foreignKey]: foreign })
 
-export const foreignMark = (foreign: Foreign): { readonly [key]: Foreign } => ({ [key]: foreign })
-
-export const foreignOf = ({ annotations }: SchemaAST.AST): Foreign | undefined =>
-  annotations[key] as Foreign | undefined
+export const foreignOf = ({ annotations }: SchemaAST.Annotated): Foreign | undefined =>
+  annotations[foreignKey] as Foreign | undefined

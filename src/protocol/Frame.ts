@@ -8,9 +8,9 @@
  */
 import { unpack } from "./Msgpack.ts"
 import { MsgpackWriter } from "./MsgpackWriter.ts"
-import { checkJson, FrameError, fromJson, toJson } from "./PlainData.ts"
+import { checkJson, FrameError, fromJson, toJson } from "./PlainJson.ts"
 
-export { depthMax, FrameError } from "./PlainData.ts"
+export { depthMax, FrameError } from "./PlainJson.ts"
 
 export type Format = "msgpack" | "json"
 

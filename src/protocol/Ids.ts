@@ -1,6 +1,10 @@
 /** The identifiers used in messages. They are branded types, so one cannot be passed as another. */
 import { Schema } from "effect"
+import { limited } from "./described/Limited.ts"
 import { optional } from "./Optional.ts"
+import { joiner } from "./Text.ts"
+
+export { isNormalised, isReadable, nameOf, readable } from "./Text.ts"
 
 /** A node's id: a lower-case UUID. It is opaque, except that the election ranks nodes by its string order. */
 export const PeerId = Schema.String.pipe(
@@ -16,23 +20,19 @@ export type PeerId = typeof PeerId.Type
 const notInRoomId = "\\0-\\x20\\x7f-\\xa0A-Z\"*/:<>?\\\\|\\u061c\\u1680\\u2000-\\u200b\\u200e\\u200f\\u2028-\\u202f"
   + "\\u205f-\\u206f\\u3000\\ud800-\\udfff\\ufeff\\ufff9-\\uffff"
 
-/** Latin and Cyrillic letters and their accents. These ranges have no gaps, so every engine normalises them alike. */
-const settledRuns = /[ -\u036f\u0400-\u052f\u1e00-\u1eff]+/g
-
-/** Whether the text is in normalisation form C. The answer depends on the engine, so ask only where text enters. */
-export const isNormalised = (text: string): boolean => text === text.normalize("NFC")
-
-const mayBeNormalised = (text: string): boolean =>
-  isNormalised(text) || (text.match(settledRuns) ?? []).every(isNormalised)
-
 /** Text of the characters of a room id. It accepts whatever any version of Unicode takes for normalisation form C. */
 export const roomText = (lengthMax: number): Schema.Schema<string> => {
   const pattern = new RegExp(`^[^${notInRoomId}]{1,${lengthMax}}$`, "u")
-  return Schema.String.pipe(Schema.filter((text) => pattern.test(text) && mayBeNormalised(text), {
-    description: `1 to ${lengthMax} characters without spaces, capitals or any of "*/:<>?\\|`,
-    jsonSchema: { pattern: pattern.source },
-    arbitrary: () => (fc) => fc.stringMatching(new RegExp(`^[a-z0-9а-я-]{1,${lengthMax}}$`))
-  }))
+  return Schema.String.pipe(
+    limited(
+      { pattern, isNormalised: true },
+      {
+        description: `1 to ${lengthMax} characters without spaces, capitals or any of "*/:<>?\\|`,
+        jsonSchema: { pattern: pattern.source },
+        arbitrary: () => (fc) => fc.stringMatching(new RegExp(`^[a-z0-9а-я-]{1,${lengthMax}}$`))
+      }
+    )
+  )
 }
 
 /** A room's name within its cluster: 1 to 32 characters in any script. `roomIdOf` makes one from what a person typed. */
@@ -96,14 +96,6 @@ export const TokenHash = Schema.String.pipe(Schema.pattern(/^[0-9a-f]{64}$/), Sc
 export type TokenHash = typeof TokenHash.Type
 
 /**
- * The zero-width joiner and non-joiner, used in emoji sequences and in Persian. They are allowed only between two
- * characters: anywhere else they are invisible and would let different names look the same.
- */
-const joiner = "[\\u200c\\u200d]"
-const outOfPlace = new RegExp(`^${joiner}+|${joiner}+(?=${joiner}|$)`, "gu")
-const unprintable = new RegExp(`(?!${joiner})\\p{C}`, "gu")
-
-/**
  * A pattern for any character but controls, format characters, surrogates and private use. Unlike `\P{C}`, it accepts
  * characters that this engine does not know yet. Stored names depend on it, so it must never exclude more.
  */
@@ -116,31 +108,20 @@ const printableCharacter = "[^\\0-\\x1f\\x7f-\\x9f\\xad\\u0600-\\u0605\\u061c\\u
 export const printableText = (most: number, between = ""): Schema.filter<typeof Schema.String> => {
   const pattern = new RegExp(`^${printableCharacter}(?:${between}${printableCharacter}){0,${most - 1}}$`, "u")
   // `Schema.pattern` would generate examples from the pattern without its `u` flag.
-  return Schema.String.pipe(Schema.filter((text) => pattern.test(text), {
-    description: `1 to ${most} printable characters`,
-    jsonSchema: { pattern: pattern.source },
-    arbitrary: () => (fc) => fc.stringMatching(new RegExp(`^[ -~À-ž]{1,${most}}$`))
-  }))
+  return Schema.String.pipe(
+    limited(
+      { pattern },
+      {
+        description: `1 to ${most} printable characters`,
+        jsonSchema: { pattern: pattern.source },
+        arbitrary: () => (fc) => fc.stringMatching(new RegExp(`^[ -~À-ž]{1,${most}}$`))
+      }
+    )
+  )
 }
 
 /** 1 to `most` printable characters, joiners included. */
-const printable = (most: number) =>
-  printableText(most, `${joiner}?`).pipe(
-    Schema.filter((text) => text.length <= most || Array.from(text).length <= most)
-  )
-
-/** Replaces unprintable characters with `?`, so that remote text cannot inject terminal control sequences. */
-export const readable = (text: string): string => text.replace(unprintable, "?")
-
-/** Whether this engine knows all the characters as printable. Engines differ, so ask only where text enters. */
-export const isReadable = (text: string): boolean => readable(text) === text
-
-/** Turns text into a valid name of at most `most` characters. The result is empty if no valid characters remain. */
-export const nameOf = (text: string, most: number): string =>
-  Array.from(text.replace(unprintable, "").trim().replace(outOfPlace, "")).slice(0, most).join("").replace(
-    outOfPlace,
-    ""
-  )
+const printable = (most: number) => printableText(most, `${joiner}?`).pipe(limited({ maxCodePoints: most }))
 
 /** A cluster's or game's name: 1 to 48 printable characters. */
 export const Name = printable(48)

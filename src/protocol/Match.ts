@@ -4,6 +4,7 @@
  * It is all part of the room's log, so a new host continues a start, countdown or pause exactly where it was.
  */
 import { Schema } from "effect"
+import { limited } from "./described/Limited.ts"
 import { Clock, Count, Profile, SeatId } from "./Ids.ts"
 import { optional } from "./Optional.ts"
 import { hashedAs } from "./Unhashed.ts"
@@ -79,7 +80,7 @@ export const RoomOptions = Schema.Record({
   key: Schema.String.pipe(Schema.pattern(/^[a-z][A-Za-z0-9]{0,31}$/)),
   value: Schema.Union(...optionScalars, Schema.Array(Schema.Union(...optionScalars)).pipe(Schema.maxItems(32)))
     .annotations(hashedAs(Schema.Union(...optionScalars)))
-}).pipe(Schema.filter((options) => Object.keys(options).length <= optionsMax))
+}).pipe(limited({ maxProperties: optionsMax }))
 export type RoomOptions = typeof RoomOptions.Type
 
 /** The profile of a player who asks for a seat. Its `options` go into the seat's record, and never into a view. */

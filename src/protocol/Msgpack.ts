@@ -3,7 +3,7 @@
  * allocation and to refuse extension types and invalid UTF-8.
  */
 import { MsgpackWriter } from "./MsgpackWriter.ts"
-import { depthMax, FrameError, refuseProto } from "./PlainData.ts"
+import { depthMax, FrameError, refuseProto } from "./PlainJson.ts"
 
 // -------------------------------------------------------------------- strings
 

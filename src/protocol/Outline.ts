@@ -3,6 +3,7 @@
  * an outline never decides whether a value is valid. It only packs views and suggests moves.
  */
 import { Schema, type SchemaAST } from "effect"
+import { limited } from "./described/Limited.ts"
 
 type AnySchema = Schema.Schema.AnyNoContext
 
@@ -41,8 +42,7 @@ const number = ({ exclusiveMaximum, exclusiveMinimum, maximum, minimum }: Json, 
 }
 
 /** Keeps limits such as a length, which help to generate values. */
-const noting = (json: Json, schema: AnySchema): AnySchema =>
-  schema.pipe(Schema.filter(() => true, { jsonSchema: json }))
+const noting = (json: Json, schema: AnySchema): AnySchema => schema.pipe(limited({}, { jsonSchema: json }))
 
 const object = ({ additionalProperties: others, properties = {}, required = [] }: Json): AnySchema => {
   const fields = Object.entries(properties).map(([name, json]) =>

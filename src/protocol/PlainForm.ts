@@ -2,6 +2,9 @@
 import { Either, Schema, type SchemaAST } from "effect"
 import { decoder, exactGuard, guard } from "./Validation.ts"
 
+/** Stands in for a value that does not fit its outline. */
+export const anything: SchemaAST.AST = Schema.Unknown.ast
+
 export const schemaOf = (ast: SchemaAST.AST): Schema.Schema<unknown> => Schema.make(ast)
 
 /**

@@ -2,12 +2,11 @@
 import { Schema } from "effect"
 import { Epoch, PeerId } from "./Ids.ts"
 
+export { equals } from "./SameReign.ts"
+
 /** The maximum number of nodes in a cluster. */
 export const membersMax = 64
 
 /** Identifies a reign. A node accepts at most one host per epoch. */
 export const ReignRef = Schema.Struct({ epoch: Epoch, host: PeerId })
 export type ReignRef = typeof ReignRef.Type
-
-export const equals = (a: ReignRef | null, b: ReignRef | null): boolean =>
-  a === b || (a !== null && b !== null && a.epoch === b.epoch && a.host === b.host)

@@ -1,5 +1,5 @@
 /** Links that lead to one room of a game. The room is named in the fragment, beside the key or the invitation. */
-import { mainRoom } from "./Ids.ts"
+import { mainRoom } from "./ForClients.inlined.ts"
 import { parameterIn, withParameter } from "./LinkParameters.ts"
 import { plainText } from "./Pasted.ts"
 import { isUnlisted } from "./Unlisted.ts"

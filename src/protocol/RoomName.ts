@@ -1,14 +1,13 @@
 /** Turns a room name as a person typed it into a `RoomId`. */
-import { Schema } from "effect"
-import { RoomId } from "./Ids.ts"
+import { matches } from "./described/Description.ts"
+import { roomId } from "./ForClients.inlined.ts"
+import type { RoomId } from "./Ids.ts"
 import { roomOfUuid } from "./Unlisted.ts"
 
 /** The prefix of replay rooms. Room names entered by users never contain two consecutive hyphens. */
 export const showingPrefix = "replay--"
 
 export const isShowing = (room: string | null): boolean => room?.startsWith(showingPrefix) === true
-
-const isRoomId = Schema.is(RoomId)
 
 /** Characters that leave no mark, such as soft hyphens. Joiners and tags stay, because they form emoji and words. */
 const invisible = /(?!\u200c|\u200d|[\u{e0020}-\u{e007f}])\p{Default_Ignorable_Code_Point}/gu
@@ -48,5 +47,5 @@ export const roomIdOf = (typed: string): RoomId | null => {
     .replace(/[\s-]+/g, (gap) => /\s/.test(gap) ? "-" : gap)
     .replace(/["*/:<>?\\|]/g, (sign) => String.fromCharCode(sign.charCodeAt(0) + fullWidth))
     .normalize("NFC")
-  return isRoomId(id) && !isShowing(id) ? id : roomOfUuid(id)
+  return matches(roomId, id) && !isShowing(id) ? id : roomOfUuid(id)
 }

@@ -1,6 +1,8 @@
 /** What both directions of a client's session refer to (see `Session.ts`). */
 import { Schema } from "effect"
 
+export { awaitsRepair } from "./Repair.ts"
+
 /** Increases with each `join` of a client, across all nodes. It is meaningful only to that client. At most 2³² − 1. */
 export const Subscription = Schema.Int.pipe(Schema.between(1, 0xffff_ffff))
 
@@ -24,7 +26,3 @@ export const Refusal = Schema.Literal(
   "refused"
 )
 export type Refusal = typeof Refusal.Type
-
-/** Whether the reason means that the room has been kept, with its seats, and continues once it has been repaired. */
-export const awaitsRepair = (reason: string): reason is "migration" | "unloadable" =>
-  reason === "migration" || reason === "unloadable"

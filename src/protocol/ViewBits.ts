@@ -6,11 +6,11 @@
  * If the client's own part of the view has changed (see `OwnView`), the body starts with another format byte, the
  * length of that part and its bits.
  */
-import { formatOwnView, formatView, withNumber } from "./Frame.ts"
-import { countMax, type InputNumber, type SeatId } from "./Ids.ts"
-import { protocolVersion } from "./Reachability.ts"
-import { bodyReader } from "./Reading.ts"
-import { AnyWelcome, NodeMessage } from "./Session.ts"
+import { decoded } from "./described/Description.ts"
+import { anyWelcome, countMax, nodeMessage, protocolVersion } from "./ForClients.inlined.ts"
+import { decodeBody, formatOwnView, formatView, withNumber } from "./Frame.ts"
+import type { InputNumber, SeatId } from "./Ids.ts"
+import type { NodeMessage } from "./Session.ts"
 
 /**
  * A seat's last applied input and the running hash of its applied inputs. It is null for a spectator, and `same` if
@@ -137,8 +137,13 @@ const readView = (body: Uint8Array): ViewBits | null => {
   }
 }
 
-const readMessage = bodyReader(NodeMessage)
-const readAnyWelcome = bodyReader(AnyWelcome)
+const plainDataIn = (body: Uint8Array): unknown => {
+  try {
+    return decodeBody(body)
+  } catch {
+    return null
+  }
+}
 
 /** Stands for the welcome of a node with another protocol version, whose other messages mean nothing to this client. */
 export interface OtherProtocol {
@@ -151,8 +156,9 @@ export type FromNode = NodeMessage | ViewBits | OtherProtocol
 
 export const readFromNode = (body: Uint8Array): FromNode | null => {
   if (isPackedView(body)) return readView(body)
-  const message = readMessage(body)
-  const greeting = message ?? readAnyWelcome(body)
+  const data = plainDataIn(body)
+  const message = decoded(nodeMessage, data) ?? null
+  const greeting = message ?? decoded(anyWelcome, data)
   const isOther = greeting?._tag === "welcome" && greeting.version !== protocolVersion
   return isOther ? { _tag: "other-protocol", version: greeting.version } : message
 }

@@ -6,6 +6,7 @@ import { invariants as inputInvariants } from "../../src/core/host/InputBuffer.t
 import { LiveRoom } from "../../src/core/host/LiveRoom.ts"
 import { Sequencer } from "../../src/core/host/sequencer/Sequencer.ts"
 import * as Actions from "../../src/core/room/Actions.ts"
+import { checksOf } from "../../src/core/room/Actions.ts"
 import { ownState } from "../../src/core/room/context/OwnState.ts"
 import { invariants } from "../../src/core/room/Invariants.ts"
 import * as Room from "../../src/core/room/Room.ts"
@@ -208,7 +209,7 @@ describe("the action queue", () => {
     id: number,
     action: unknown = id,
     schema?: Schema.Schema.AnyNoContext
-  ) => ActionQueue.push(queue, { id, action, spectator: null }, { Action: schema })
+  ) => ActionQueue.push(queue, { id, action, spectator: null }, checksOf({ Action: schema }))
 
   it.each([
     ["x".repeat(2_000), undefined, /the limit is 1024/],

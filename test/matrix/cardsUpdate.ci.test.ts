@@ -2,9 +2,9 @@
 import { assert, describe, it } from "vitest"
 import type { ConnectedRoom } from "../../src/browser/client/ConnectedRoom.ts"
 import type { GameRoom, Room } from "../../src/browser/client/index.ts"
-import { readerOf } from "../../src/upgrade/DefinedRules.ts"
 import { newCards, oldCards } from "../games/form/cardsUpdate.ts"
 import type { World } from "../layers/tab/evenings/World.ts"
+import { formerGame } from "./formerGame.ts"
 import type { Running } from "./harness/Running.ts"
 import type { Way } from "./modes.ts"
 import { story } from "./ways.ts"
@@ -60,7 +60,7 @@ const pointsIn = ({ view }: Room) =>
 
 describe.each(["servers", "runners", "tabs"] as const)("a match of the cards template of 0.5.0: %s", (way) => {
   it("continues in mid-turn", () =>
-    story(way, readerOf(oldCards), null, async (running, world) => {
+    story(way, formerGame(oldCards), null, async (running, world) => {
       const old = await begin(running, world)
       await world.sleep(3_000)
       const hands = old.map(({ privateView }) => privateView)
@@ -84,7 +84,7 @@ describe.each(["servers", "runners", "tabs"] as const)("a match of the cards tem
     }, { limitMs: 90_000 }))
 
   it("continues between hands", () =>
-    story(way, readerOf(oldCards), null, async (running, world) => {
+    story(way, formerGame(oldCards), null, async (running, world) => {
       const old = await begin(running, world)
       await playHand(old, world)
       const points = pointsIn(old[0]!)

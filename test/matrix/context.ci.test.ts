@@ -7,9 +7,9 @@ import { type GameRoom, simulateNetwork } from "../../src/browser/client/index.t
 import { Draws } from "../../src/core/data/SecretRandom.ts"
 import { game, move, Schema } from "../../src/entries/games.ts"
 import { setDeadline } from "../../src/upgrade/Define.ts"
-import { readerOf } from "../../src/upgrade/DefinedRules.ts"
 import { Dice, payMs, turnMs } from "../games/form/dice.ts"
 import type { World } from "../layers/tab/evenings/World.ts"
+import { formerGame } from "./formerGame.ts"
 import { failureOf } from "./guests.ts"
 import type { Running } from "./harness/Running.ts"
 import { devStory } from "./timeline/devServer.ts"
@@ -96,7 +96,7 @@ describe.each(engines)("%s", (way) => {
 
   it("a room from define, without secrets, continues with its deadline as a timer", () => {
     const State = Schema.Struct({ n: Schema.Int })
-    const before = readerOf({
+    const before = formerGame({
       State,
       Action: Schema.Null,
       initial: () => ({ n: 0 }),

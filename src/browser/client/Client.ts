@@ -11,13 +11,14 @@ import type * as Positions from "../../core/client/session/Positions.ts"
 import * as Session from "../../core/client/session/State.ts"
 import { step } from "../../core/client/session/Step.ts"
 import { confirm, renewing, type TokenStore } from "../../core/client/session/TokenChain.ts"
-import { check, stripped } from "../../core/data/ClientValues.ts"
+import { checkBy, type ProblemOf } from "../../core/data/NormalForm.ts"
 import * as Match from "../../core/room/Match.ts"
+import { toolsOf } from "../../games/ClientTools.ts"
 import type { Batch } from "../../protocol/Action.ts"
+import { guardOf } from "../../protocol/described/Description.ts"
+import { roomView } from "../../protocol/ForClients.inlined.ts"
 import type { RoomId, SeatToken } from "../../protocol/Ids.ts"
 import type { BotLevel, Cluster, Ping } from "../../protocol/Session.ts"
-import { guard } from "../../protocol/Validation.ts"
-import { RoomView } from "../../protocol/View.ts"
 import { type Clock, repeat } from "../webrtc/Clock.ts"
 import { ClientError } from "./ClientError.ts"
 import { Connection, type ConnectionEvents } from "./Connection.ts"
@@ -34,7 +35,7 @@ const pingsKept = 5
 /** Inputs and actions are resent on a timer, because a hidden page draws no frames. */
 const flushEveryMs = 100
 
-const isView = guard(RoomView)
+const isView = guardOf(roomView)
 
 /** The schemas against which inputs and actions are checked before they are sent. */
 export interface Schemas {
@@ -176,6 +177,11 @@ export class Client {
     this.measure()
   }
 
+  /** Checks inputs and actions by this game's schemas from now on, in the place of their descriptions. */
+  useSchemas(game: Schemas): void {
+    this.schemas = game
+  }
+
   /** Reads views by the game's rules, for a scene that does not include them. */
   useRules(rules: Played["game"]): void {
     this.rules = rules as Schemas
@@ -202,8 +208,11 @@ export class Client {
   /** @throws ClientError if the input does not match the game's schema or exceeds a limit. */
   setInput(input: unknown): void {
     const { Input } = this.schemas
-    const known = Input === undefined && this.rules.Input !== undefined ? stripped(this.rules.Input, input) : input
-    const checked = check("input", known, Input)
+    const { rules } = this
+    const known = Input === undefined && rules.Input !== undefined
+      ? toolsOf(rules).rules?.stripped(rules.Input, input) ?? input
+      : input
+    const checked = checkBy("input", known, this.problemsBy(Input))
     if (typeof checked === "string") throw new ClientError("invalid", checked)
     this.play.want(checked.value, this.clock.nowMs())
     this.planFlushes()
@@ -215,8 +224,13 @@ export class Client {
     const action = at === null ? move : { at, ...move as object }
     const result = this.nextResult()
     const bytesMax = this.schemas.actionBytesMax ?? this.rules.actionBytesMax
-    this.put({ _tag: "action", id: this.lastAction, action, schema: this.schemas.Action, bytesMax })
+    const checks = { problemOf: this.problemsBy(this.schemas.Action), bytesMax }
+    this.put({ _tag: "action", id: this.lastAction, action, checks })
     return result
+  }
+
+  private problemsBy(schema: Schemas["Input"]): ProblemOf | undefined {
+    return schema && toolsOf(this.schemas).problemsBy(schema)
   }
 
   /** The result of the next action, whose id is then `lastAction`. */

@@ -3,16 +3,18 @@ import type { Download } from "../../core/client/session/PieceReader.ts"
 import { playedOf, positionOf, type PositionStore } from "../../core/client/session/Positions.ts"
 import { PositionWriter } from "../../core/client/session/PositionWriter.ts"
 import type { ReceivedView } from "../../core/client/session/Views.ts"
+import { isOptionsProblem } from "../../core/room/context/PlayerChoice.ts"
 import { moveProblem } from "../../core/room/context/RuleNames.ts"
 import { optionRulesOf } from "../../core/room/Rules.ts"
 import type { OwnSeat } from "../../core/tab/Joining.ts"
+import { toolsOf } from "../../games/ClientTools.ts"
 import { movesOf } from "../../games/form/Moves.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { RoomId, SeatId } from "../../protocol/Ids.ts"
+import { awaitsRepair } from "../../protocol/Repair.ts"
 import { withRoom } from "../../protocol/RoomLink.ts"
 import { isShowing } from "../../protocol/RoomName.ts"
 import type { BotLevel, FullCause, Welcome } from "../../protocol/Session.ts"
-import { awaitsRepair } from "../../protocol/Subscription.ts"
 import { codeOfRoom, isUnlisted } from "../../protocol/Unlisted.ts"
 import type { RoomView } from "../../protocol/View.ts"
 import { Client, type ClientEvents } from "./Client.ts"
@@ -115,7 +117,10 @@ export class ConnectedRoom implements Room {
   private readonly events: Events
   private readonly avoidance: NodeAvoidance
   private readonly position: PositionWriter
-  private readonly optimism: OptimisticViews | undefined
+  private optimism: OptimisticViews | undefined
+  /** The game that the client uses. Null without a game, and until a description has loaded what it lacks. */
+  private played: AnyGame | null = null
+  isLoading = false
   readonly updates = new Listeners<void>()
   /** Each notice of the node's queue. Null ends the wait. */
   readonly queued = new Listeners<QueuePlace | null>()
@@ -163,7 +168,7 @@ export class ConnectedRoom implements Room {
       (name) => name === game?.name ? game.version : undefined,
       { roomList: setup.roomList }
     )
-    if (game !== undefined) this.client.use({ ...setup, game }, game.tickRate)
+    if (game !== undefined && toolsOf(game).load === null) this.use(game)
     this.seating = new Seating(this.client, game, seats, setup.room === undefined, setup.keepSeat)
     this.finder = new Finder(
       this.client,
@@ -196,7 +201,6 @@ export class ConnectedRoom implements Room {
           : error
       }))
     this.countdowns = new Countdowns(game, () => clock.nowMs())
-    this.optimism = game?.predictMove && new OptimisticViews(game.predictMove, game)
     this.unwatchTab = tab === null
       ? []
       : [tab.node.onStatus(this.tabChanged), tab.node.restarts.add(this.restarted)]
@@ -249,6 +253,41 @@ export class ConnectedRoom implements Room {
   }
   get options() {
     return this.state!.options
+  }
+
+  /** Completes a game's description while the connection opens. Returns what must be awaited before entering a room. */
+  load(): Promise<void> | null {
+    const { game, track, trackPrivate } = this.setup
+    const load = game && toolsOf(game).load
+    if (game === undefined || !load || this.played !== null) return null
+    const { optional, required } = load((track ?? trackPrivate) !== undefined)
+    optional?.then(
+      (whole) => this.predictBy(whole),
+      (error) => console.error("hostless: cannot load the game's predictMoves, so moves appear once confirmed.", error)
+    )
+    if (required === null) {
+      this.use(game)
+      return null
+    }
+    this.checkOpen()
+    this.isLoading = true
+    required.then((loaded) => {
+      this.isLoading = false
+      this.use(loaded)
+      this.arrival?.(null)
+    }).catch((error) => this.end(new ClientError("unreachable", `Cannot load the game's code: ${error}`)))
+    return this.arrive()
+  }
+
+  private use(game: AnyGame): void {
+    this.played = game
+    this.client.use({ ...this.setup, game }, this.client.session.node?.tickRate ?? game.tickRate)
+    if (toolsOf(game).rules !== null) this.predictBy(game)
+  }
+
+  private predictBy(whole: AnyGame): void {
+    this.client.useSchemas(whole)
+    this.optimism ??= whole.predictMove && new OptimisticViews(whole.predictMove, whole)
   }
 
   start(endpoint: Endpoint, openMs?: number): void {
@@ -474,8 +513,9 @@ export class ConnectedRoom implements Room {
     if (output._tag === "action-settled") return this.position.handle(output)
     if (output._tag === "stranger") return this.end(otherGame(output.game, this.client.session.node!.game))
     if (output._tag === "welcomed") this.welcomed(output.node)
-    else if (output._tag === "refused") this.refused(new ClientError(output.reason, output.detail))
-    else if (output._tag === "behind") this.behind(output.detail)
+    else if (output._tag === "refused") {
+      this.refused(new ClientError(isOptionsProblem(output.detail) ? "invalid" : output.reason, output.detail))
+    } else if (output._tag === "behind") this.behind(output.detail)
     else if (output._tag === "seated") this.seated(output.seat)
     else if (output._tag === "passed" && output.message._tag === "cluster") {
       if (this.setup.relocate === undefined) this.opening.nodes.learn(output.message.elsewhere)
@@ -557,9 +597,7 @@ export class ConnectedRoom implements Room {
     if (game !== undefined && node.game !== game.name) return this.end(otherGame(node.game, game.name))
     this.error = null
     this.avoidance.reset()
-    if (this.state === null && game !== undefined && node.tickRate !== game.tickRate) {
-      this.client.use({ ...this.setup, game }, node.tickRate)
-    }
+    if (this.state === null && this.played !== null && node.tickRate !== this.played.tickRate) this.use(this.played)
     if (!this.isRequested) this.enter()
     this.finder.ask()
   }

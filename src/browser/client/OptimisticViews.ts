@@ -1,9 +1,9 @@
 /** Shows the player's pending actions in the room's views, by the game's `predictMoves`. */
 import type { ActionQueue } from "../../core/client/session/ActionQueue.ts"
+import { mayMoveIn } from "../../core/client/session/OwnTurn.ts"
 import { type Unconfirmed, unconfirmed } from "../../core/client/session/Unconfirmed.ts"
 import type { ReceivedView } from "../../core/client/session/Views.ts"
-import { parsed } from "../../core/room/Actions.ts"
-import { mayMoveIn } from "../../core/room/Turns.ts"
+import { toolsOf } from "../../games/ClientTools.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { SeatId } from "../../protocol/Ids.ts"
 import type { RoomState } from "./Room.ts"
@@ -18,7 +18,8 @@ export class OptimisticViews {
 
   constructor(
     private readonly predictMove: NonNullable<AnyGame["predictMove"]>,
-    private readonly rules: Pick<AnyGame, "parsing">
+    /** A whole game, and not a description. */
+    private readonly rules: AnyGame
   ) {}
 
   /** Null if the confirmed views apply. `seat` is the player's seat in `shown`. */
@@ -44,7 +45,12 @@ export class OptimisticViews {
   /** An action that cannot be predicted appears once it is confirmed. The mistake recurs, so it is reported only once. */
   private after(views: Views, action: unknown, seat: SeatId): Views {
     try {
-      const predicted = this.predictMove(views.view, parsed(this.rules, action), seat, views.privateView)
+      const predicted = this.predictMove(
+        views.view,
+        toolsOf(this.rules).rules!.parsed(this.rules, action),
+        seat,
+        views.privateView
+      )
       const { privateView = views.privateView, view } = predicted
       return { view, privateView }
     } catch (thrown) {

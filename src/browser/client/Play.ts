@@ -2,15 +2,15 @@
  * A client's side of a room: turns views into frames to draw, and the player's controls into inputs. It is synchronous
  * and takes the time as an argument.
  */
-import { Prediction } from "../../core/client/prediction/Prediction.ts"
-import { type PredictionMeasures, Predictor, type Surroundings } from "../../core/client/prediction/Predictor.ts"
+import type { Prediction } from "../../core/client/prediction/Prediction.ts"
+import type { PredictionMeasures, Predictor, Surroundings } from "../../core/client/prediction/Predictor.ts"
 import * as SeatInputs from "../../core/client/session/SeatInputs.ts"
-import { foresee, type ViewCodec, viewCodec, type Viewed } from "../../core/client/session/ViewCodec.ts"
+import type { ViewCodec, Viewed } from "../../core/client/session/ViewCodec.ts"
 import type { ReceivedView } from "../../core/client/session/Views.ts"
-import { type PredictPrivate, PrivateMotion } from "../../core/client/smoothing/PrivateMotion.ts"
-import { foreseenMsMax, type Points, Smoothing } from "../../core/client/smoothing/Smoothing.ts"
+import type { PredictPrivate, PrivateMotion } from "../../core/client/smoothing/PrivateMotion.ts"
+import type { Points, Smoothing } from "../../core/client/smoothing/Smoothing.ts"
 import * as InputLedger from "../../core/room/InputLedger.ts"
-import { predicts } from "../../core/room/PredictedRules.ts"
+import { type ClientTools, toolsOf } from "../../games/ClientTools.ts"
 import type { SeatId } from "../../protocol/Ids.ts"
 import type { NumberedInput } from "../../protocol/Input.ts"
 import { isShowing } from "../../protocol/RoomName.ts"
@@ -62,6 +62,7 @@ export interface Motion<View, PrivateView = any> {
 
 // oxlint-disable-next-line typescript/no-explicit-any -- each game has its own view type
 export interface Played extends Motion<any> {
+  /** It must carry its `ClientTools`. */
   readonly game: Viewed & {
     readonly predictPrivate?: PredictPrivate
     readonly rewind?: { readonly snapBeyond?: number }
@@ -80,7 +81,7 @@ export interface Drawn {
 const codecs = /* @__PURE__ */ new WeakMap<Viewed, ViewCodec>()
 
 const codecOf = (rules: Viewed): ViewCodec => {
-  const codec = codecs.get(rules) ?? viewCodec(rules)
+  const codec = codecs.get(rules) ?? toolsOf(rules).viewCodec(rules)
   codecs.set(rules, codec)
   return codec.predicted?.forRoom() ?? codec
 }
@@ -96,7 +97,7 @@ export class Play {
   idles = false
 
   private inputs: SeatInputs.SeatInputs | null = null
-  private smoothing: Smoothing
+  private smoothing: Smoothing | null = null
   private prediction: Prediction<unknown> | null = null
   private privateMotion: PrivateMotion | null = null
   private readonly failures = new Set<string>()
@@ -125,9 +126,7 @@ export class Play {
     private readonly send: (message: typeof Inputs.Type) => boolean,
     /** Without them, a game with `prediction` is only smoothed. */
     private readonly surroundings?: Surroundings
-  ) {
-    this.smoothing = this.freshSmoothing()
-  }
+  ) {}
 
   /** The player's seat, or null while watching. */
   get seat(): SeatId | null {
@@ -193,8 +192,8 @@ export class Play {
   use(scene: Played, tickRate: number): ViewCodec {
     this.scene = scene
     this.tickRate = tickRate
-    this.smoothing = this.freshSmoothing()
     const codec = this.useRules(scene.game)
+    this.smoothing = this.freshSmoothing()
     this.prediction = this.freshPrediction()
     return codec
   }
@@ -207,8 +206,12 @@ export class Play {
     return this.codec
   }
 
+  private get tools(): ClientTools | null {
+    return this.rules && toolsOf(this.rules)
+  }
+
   private get foreseenTicks(): number {
-    return this.codec?.next == null ? 0 : Math.floor(foreseenMsMax * this.tickRate / 1_000)
+    return this.codec?.next == null ? 0 : this.tools?.rules?.foreseenTicks(this.tickRate) ?? 0
   }
 
   /** Resets everything for a different room. */
@@ -273,7 +276,7 @@ export class Play {
   /** Takes a new view. `seat` is the player's seat in that view, or null. `number` is the view's on the connection. */
   viewed(shown: ReceivedView, seat: SeatId | null, nowMs: number, number?: number): void {
     const { view } = shown
-    if (this.shown !== null && view.clock < this.shown.view.clock) this.smoothing.restart()
+    if (this.shown !== null && view.clock < this.shown.view.clock) this.smoothing?.restart()
     const before = this.shown?.view
     this.shown = shown
     this.viewedAtMs = nowMs
@@ -287,7 +290,7 @@ export class Play {
       this.hear(shown, nowMs)
       this.noteAbsence(before?.seats[seat]?.away, view.seats[seat]?.away)
     }
-    if (this.isRecorded) return this.smoothing.restart()
+    if (this.isRecorded) return this.smoothing?.restart()
     this.privateMotion?.viewed(shown, this.pending, nowMs, this.idles)
     if (this.predictor === null) this.smooth(view, nowMs)
     else this.predictor.viewed(shown, number, this.ledger?.acknowledged[0] ?? 0, nowMs)
@@ -295,10 +298,10 @@ export class Play {
   }
 
   private smooth(view: SharedView, nowMs: number): void {
-    this.foreseen = this.codec === null ? [] : foresee(this.codec, view, this.foreseenTicks)
+    this.foreseen = (this.codec && this.tools?.rules?.foresee(this.codec, view, this.foreseenTicks)) ?? []
     const track = this.scene?.track
     if (track !== undefined) {
-      this.smoothing.update(
+      this.smoothing?.update(
         view.clock,
         track(view.game),
         nowMs,
@@ -360,7 +363,7 @@ export class Play {
       return (this.isExact ? null : this.predictor!.draw(nowMs)) ??
         { view, points: { ...this.scene?.track?.(view), ...this.privateMotion?.confirmed } }
     }
-    const others = this.smoothing.sample(nowMs)
+    const others = this.smoothing?.sample(nowMs) ?? {}
     // Allow a view to be half a tick late before falling back on the extrapolated one.
     const ticks = Math.floor((nowMs - this.viewedAtMs) * this.tickRate / 1_000 - 0.5)
     const { clock, game } = this.foreseen[Math.min(ticks, this.foreseen.length) - 1] ?? this.shown.view
@@ -410,25 +413,30 @@ export class Play {
     this.privateMotion?.prediction?.restartWith(pending, nowMs)
   }
 
-  private freshSmoothing(): Smoothing {
-    return new Smoothing({ tickRate: this.tickRate, snapBeyond: this.snapBeyond })
+  private freshSmoothing(): Smoothing | null {
+    const smoothing = this.tools?.smoothing ?? null
+    return smoothing &&
+      new smoothing.Smoothing({ tickRate: this.tickRate, snapBeyond: this.snapBeyond })
   }
 
   private restartPredictors(): void {
     const { rules, scene, seat, shown, surroundings, threw, tickRate } = this
-    this.predictor = rules !== null && surroundings !== undefined && predicts(rules)
-      ? new Predictor({ ...scene, ...surroundings, rules, seat, threw, tickRate })
+    const smoothing = this.tools?.smoothing ?? null
+    this.predictor = rules !== null && surroundings !== undefined
+      ? this.tools?.rules?.predictorOf(rules, { ...scene, ...surroundings, seat, threw, tickRate }) ?? null
       : null
-    this.privateMotion = seat === null || scene?.trackPrivate === undefined ? null : new PrivateMotion({
-      ...scene,
-      snapBeyond: this.snapBeyond,
-      seat,
-      tickRate,
-      track: scene.trackPrivate,
-      predict: scene.game.predictPrivate ?? rules?.predictPrivate,
-      unsentTicks: this.foreseenTicks,
-      failed: this.failed
-    })
+    this.privateMotion = seat === null || scene?.trackPrivate === undefined ?
+      null :
+      smoothing && new smoothing.PrivateMotion({
+        ...scene,
+        snapBeyond: this.snapBeyond,
+        seat,
+        tickRate,
+        track: scene.trackPrivate,
+        predict: scene.game.predictPrivate ?? rules?.predictPrivate,
+        unsentTicks: this.foreseenTicks,
+        failed: this.failed
+      })
     if (shown === null) return
     this.predictor?.viewed(shown, undefined, 0, this.viewedAtMs)
     this.privateMotion?.viewed(shown, this.pending, this.viewedAtMs, this.idles)
@@ -453,7 +461,8 @@ export class Play {
     const predict = scene?.game.predict
     const track = scene?.track
     if (seat === null || predict === undefined || track === undefined || this.ledger === null) return null
-    return new Prediction<unknown>({
+    const smoothing = this.tools?.smoothing ?? null
+    return smoothing && new smoothing.Prediction<unknown>({
       tickRate: this.tickRate,
       seat,
       predict: (view, inputs) => predict(view, seat, inputs as ReadonlyArray<never>),

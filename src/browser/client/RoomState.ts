@@ -1,9 +1,9 @@
 /** Derives the public values of a room from a client. */
+import { mayMoveIn } from "../../core/client/session/OwnTurn.ts"
 import type { ReceivedView } from "../../core/client/session/Views.ts"
 import { isSame } from "../../core/data/Same.ts"
 import { majority } from "../../core/raft/Quorum.ts"
 import { optionRulesOf } from "../../core/room/Rules.ts"
-import { mayMoveIn } from "../../core/room/Turns.ts"
 import { seenFrom } from "../../core/tab/Viewpoint.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { Client } from "./Client.ts"

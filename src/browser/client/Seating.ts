@@ -1,14 +1,16 @@
 /** The room and seat that an app wants. They are stored, so that a reload resumes them. */
 import type { Played } from "../../core/client/session/Positions.ts"
 import { isEqual } from "../../core/data/StateHash.ts"
-import { playerOptionsProblem } from "../../core/room/context/PlayerOptions.ts"
+import { choiceProblem, roomOptionsProblem } from "../../core/room/context/PlayerChoice.ts"
 import { optionRulesOf } from "../../core/room/Rules.ts"
+import { toolsOf } from "../../games/ClientTools.ts"
 import type { AnyGame } from "../../games/Game.ts"
-import { mainRoom, nameOf, type RoomId, type SeatId } from "../../protocol/Ids.ts"
+import { mainRoom } from "../../protocol/ForClients.inlined.ts"
+import type { RoomId, SeatId } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import { isShowing, roomIdOf } from "../../protocol/RoomName.ts"
-import { schemaProblem } from "../../protocol/SchemaProblem.ts"
 import type { Retry } from "../../protocol/SeatTokens.ts"
+import { nameOf } from "../../protocol/Text.ts"
 import type { Client } from "./Client.ts"
 import { ClientError } from "./ClientError.ts"
 import { isAfterUpdate } from "./reloadForUpdate.ts"
@@ -88,7 +90,8 @@ export class Seating {
     const color = given.color?.toLowerCase() ?? profile.color
     if (!/^#[0-9a-f]{6}$/.test(color)) invalid(`${JSON.stringify(color)} is not a colour of the form #rrggbb.`)
     const options = this.optionsOf(given)
-    const problem = given.playerOptions && this.game && playerOptionsProblem(this.game, given.playerOptions)
+    const problem = given.playerOptions && this.game &&
+      choiceProblem(this.game, given.playerOptions, toolsOf(this.game).problemsBy)
     if (problem) invalid(problem)
     this.playerOptions = given.playerOptions ?? this.playerOptions
     const { refused, token: kept = null } = stored ?? {}
@@ -105,8 +108,9 @@ export class Seating {
     const { game } = this
     const options = given.options && { ...optionRulesOf(game)?.defaults, ...given.options }
     const Options = optionRulesOf(game)?.Options
-    const problem = options && game && (Options ? schemaProblem(Options, options, true) : "the game has no options")
-    return problem ? invalid(`Invalid room options: ${problem}`) : options
+    const problem = options && game &&
+      (Options ? toolsOf(game).problemsBy(Options)(options) : "the game has no options")
+    return problem ? invalid(roomOptionsProblem(problem)) : options
   }
 
   /** Continues with a seat from another tab or page. */

@@ -7,36 +7,24 @@
  * - `seats`, in a storage that outlasts the tab: the seats that a new tab may resume. Seats on a server were listed
  *   there up to 0.4.0, and are now in the `MatchIndex`.
  */
-import { Schema } from "effect"
 import * as KeptSeats from "../../core/client/session/KeptSeats.ts"
 import type { TokenStore } from "../../core/client/session/TokenChain.ts"
 import { playerColors } from "../../core/room/PlayerColors.ts"
-import { mainRoom, Profile, RoomId, SeatToken } from "../../protocol/Ids.ts"
-import { TokenChain } from "../../protocol/SeatTokens.ts"
-import { guard } from "../../protocol/Validation.ts"
+import { guardOf } from "../../protocol/described/Description.ts"
+import { mainRoom } from "../../protocol/ForClients.inlined.ts"
+import type { RoomId, SeatToken } from "../../protocol/Ids.ts"
 import { copyToRoom, seatOfOldPage } from "../../upgrade/Seats.ts"
-import { KeptSeat, type MatchIndex } from "./saved/MatchIndex.ts"
+import type { MatchIndex } from "./saved/MatchIndex.ts"
+import { keptSeats, tokenChain, type Wanted, wantedSeat } from "./Stored.inlined.ts"
 import type { TabStore } from "./TabStore.ts"
 
 export const defaultName = "Player"
 
-const Wanted = Schema.Struct({
-  room: RoomId,
-  profile: Profile,
-  /** Null while spectating. */
-  token: Schema.NullOr(SeatToken),
-  /** The token of a refused request. It is used again, so that a removed player stays removed. */
-  refused: Schema.optional(SeatToken),
-  /** Whether the client that stored this named no room when it connected. */
-  isDefault: Schema.optional(Schema.Boolean),
-  /** Identifies that client, because a page may have several in one room. */
-  by: Schema.optional(Schema.String)
-})
-export type Wanted = typeof Wanted.Type
+export type { Wanted }
 
-const isWanted = guard(Wanted)
-const isChain = guard(TokenChain)
-const isKept = guard(Schema.Array(KeptSeat))
+const isWanted = guardOf(wantedSeat)
+const isChain = guardOf(tokenChain)
+const isKept = guardOf(keptSeats)
 
 const tokensName = (room: RoomId): string => room === mainRoom ? "tokens" : `tokens:${room}`
 

@@ -2,19 +2,19 @@
  * Where a page stores how far it has seen each room (see `core/client/session/Positions`). `played:ROOM` is beside the seat.
  * Closing a tab clears `sessionStorage`, so there is a copy in `localStorage`, where `played` lists the rooms.
  */
-import { Schema } from "effect"
 import type { PositionStore } from "../../core/client/session/Positions.ts"
 import { continues } from "../../core/client/session/Views.ts"
+import { guardOf } from "../../protocol/described/Description.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
-import { StoredPosition } from "../../protocol/StoredPosition.ts"
-import { guard } from "../../protocol/Validation.ts"
+import type { StoredPosition } from "../../protocol/StoredPosition.ts"
+import { storedNames, storedPosition } from "./Stored.inlined.ts"
 import type { TabStore } from "./TabStore.ts"
 
 /** The most rooms in the storage that outlasts the tab. Each takes up to 1 KB. */
 export const lastingMax = 100
 
-const isPosition = guard(StoredPosition)
-const isNames = guard(Schema.Array(Schema.String))
+const isPosition = guardOf(storedPosition)
+const isNames = guardOf(storedNames)
 
 export class StoredPositions {
   /** The shared entry that this page has last read or written. */

@@ -1,10 +1,10 @@
 /** Connects an app to a room. */
 import type { Download } from "../../core/client/session/PieceReader.ts"
+import { toolsOf } from "../../games/ClientTools.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { gameProblem } from "../../games/Given.ts"
-import { prepare } from "../../games/Prepare.ts"
 import { queueNoticeEveryMs } from "../../protocol/Limits.ts"
-import { awaitsRepair } from "../../protocol/Subscription.ts"
+import { awaitsRepair } from "../../protocol/Repair.ts"
 import { Alarm, type Clock, systemClock } from "../webrtc/Clock.ts"
 import { ClientError } from "./ClientError.ts"
 import { ConnectedRoom } from "./ConnectedRoom.ts"
@@ -160,7 +160,7 @@ export const connect = async <G extends AnyGame>(options: ConnectOptions<G>): Pr
   warnOfUnknown(options)
   // @ts-expect-error Only Vite defines `env`. A bundler must see it here, without a cast, to drop the check.
   if (!import.meta.env?.PROD && "hostlessFrame" in globalThis) return await connectInFrame(options) as never
-  await prepare(options.game)
+  await toolsOf(options.game).rules?.prepare(options.game)
   let arrived!: () => void
   const tab = await Opening.tabOfSite(options, new Promise((resolve) => arrived = resolve))
   return withFaultNotice(await connectIn(options, tab, systemClock).finally(arrived)) as never
@@ -170,13 +170,14 @@ export const connect = async <G extends AnyGame>(options: ConnectOptions<G>): Pr
 export type FrameHook = (options: ConnectOptions, connect: (options: ConnectOptions) => Promise<Room>) => Promise<Room>
 
 export const connectInFrame = async <G extends AnyGame>(options: ConnectOptions<G>): Promise<Room<G>> => {
-  await prepare(options.game)
+  await toolsOf(options.game).rules?.prepare(options.game)
   const hook: FrameHook = Reflect.get(globalThis, "hostlessFrame")
   return await hook(options as ConnectOptions, (own) => connectIn(own, null, systemClock)) as Room<G>
 }
 
-const whyLate = ({ client: { cluster, connection, link } }: ConnectedRoom): string => {
+const whyLate = ({ client: { cluster, connection, link }, isLoading }: ConnectedRoom): string => {
   if (!link.wasIn) return "It may be overloaded, or a proxy may be blocking WebSockets."
+  if (isLoading) return "The page is still downloading the game's code."
   if (cluster === null || connection.queue !== null) return "It may be overloaded."
   if (cluster.updating) return `The game is being updated, and waits for ${cluster.updating.join(", ")}.`
   if (cluster.isStorageFailing) return "Its storage is failing."
@@ -354,6 +355,8 @@ export const connectIn = async <G extends AnyGame>(
   // A second claim would find the seat locked by the first.
   let claiming: Promise<void> | null | undefined
   return reach(options as ConnectOptions, tab, clock, async (room, opening) => {
+    const loading = room.load()
+    if (loading) await loading
     // The start screen asks for a name if the app has not.
     const typed = opening.seats.last.token === null ? tab?.node.visitor.name ?? undefined : undefined
     // A game between tabs is unlisted as a whole, and its code has been used by now.

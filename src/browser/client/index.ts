@@ -20,6 +20,8 @@ export { ClientError, type ClientErrorReason } from "./ClientError.ts"
 export { connect, type ConnectOptions } from "./connect.ts"
 export type { QueuePlace } from "./Connection.ts"
 export type { GameRoom, Turn } from "./Context.ts"
+/** For the modules that the Vite plugin writes. @internal */
+export { absentRule, describedGame } from "./DescribedGame.ts"
 export { host } from "./host.ts"
 export type { HostOptions, TabRoom } from "./HostOptions.ts"
 export { type ListOptions, listOwnRooms, type OwnRoom } from "./listOwnRooms.ts"

@@ -5,8 +5,10 @@ import type { Viewed } from "../../core/client/session/ViewCodec.ts"
 import { predicts } from "../../core/room/PredictedRules.ts"
 import type { Party } from "../../core/tab/Joining.ts"
 import { ownId, seatsOf, seenFrom } from "../../core/tab/Viewpoint.ts"
+import { withTools } from "../../games/ClientTools.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { isPrepared, prepare } from "../../games/Prepare.ts"
+import { wholeGameTools } from "../../games/WholeGameTools.ts"
 import type { Elsewhere } from "../../protocol/Session.ts"
 import { systemClock } from "../webrtc/Clock.ts"
 import type { Client } from "./Client.ts"
@@ -52,6 +54,9 @@ const detailsOf = (
     counters: { ...session.counters, regressions: session.views.regressions, mispredicted }
   }
 }
+
+/** A front end may give only some parts of a game. */
+const equipped = (game: Viewed): Viewed => withTools(game, wholeGameTools)
 
 /** A client that predicts calls the rules for every view. Until they are ready, it shows the views as they come. */
 const whenPrepared = (game: Viewed, use: () => void): void =>
@@ -116,9 +121,13 @@ export const openSession = async (options: SessionOptions = {}): Promise<RoomSes
     use: (played) =>
       whenPrepared(
         played.game,
-        () => client.use(played as Parameters<Client["use"]>[0], client.session.node?.tickRate ?? 60)
+        () =>
+          client.use(
+            { ...played, game: equipped(played.game) } as Parameters<Client["use"]>[0],
+            client.session.node?.tickRate ?? 60
+          )
       ),
-    useRules: (rules) => whenPrepared(rules, () => client.useRules(rules)),
+    useRules: (rules) => whenPrepared(rules, () => client.useRules(equipped(rules))),
     savedMatches: async () => {
       const [records, matches] = index === null || tab !== null ? [[], []] : [index.all, await savedIn(index)]
       return matches.flatMap((match) => {

@@ -10,17 +10,17 @@ import {
   type Result
 } from "../../protocol/Action.ts"
 import type { EventOf, RoomSnapshot as RoomState } from "../../protocol/Event.ts"
-import { encodeBody } from "../../protocol/Frame.ts"
 import type { Seq, TokenHash } from "../../protocol/Ids.ts"
 import { RoomOptions } from "../../protocol/Match.ts"
-import { check, fitsExactly } from "../data/ClientValues.ts"
+import { check, fitsExactly, problemsBy } from "../data/ClientValues.ts"
 import { hash, isEqual } from "../data/StateHash.ts"
 import { type Applying, around, callIn, withResult } from "./Applying.ts"
 import { isFinished } from "./BackendRecord.ts"
 import { hashOfAccount, isBanned } from "./Bans.ts"
-import { moveOf, moveProblem } from "./context/RuleNames.ts"
+import { moveOf } from "./context/RuleNames.ts"
 import * as Match from "./Match.ts"
 import type { AnyRules, Spectator, Transition } from "./Rules.ts"
+import { type ActionChecks, sendableBy } from "./SendableAction.ts"
 import { callPublicly } from "./Trail.ts"
 import { lateness } from "./Turns.ts"
 
@@ -95,16 +95,14 @@ export interface ActionRules {
   readonly parsing?: AnyRules["parsing"]
 }
 
-/** A copy of the action in normal form, with its size, or what is wrong with it. */
-export const sendable = (
-  action: unknown,
-  rules: ActionRules
-): { readonly action: unknown; readonly bytes: number } | string => {
-  const checked = check("action", action, rules.Action, rules.actionBytesMax)
-  return typeof checked === "string"
-    ? moveProblem(action, checked)
-    : { action: checked.value, bytes: encodeBody(checked.value, "msgpack").length }
-}
+export const checksOf = ({ Action, actionBytesMax }: ActionRules): ActionChecks => ({
+  problemOf: Action && problemsBy(Action),
+  bytesMax: actionBytesMax
+})
+
+/** `sendableBy` with the game's own checks. */
+export const sendable = (action: unknown, rules: ActionRules): ReturnType<typeof sendableBy> =>
+  sendableBy(action, checksOf(rules))
 
 /** It becomes part of the room's state, so it must not change. */
 export const notAnAction = "The action does not match the game's Action schema."

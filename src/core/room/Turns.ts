@@ -6,7 +6,6 @@ import { lateReasons } from "../../protocol/Action.ts"
 import type { RoomSnapshot as RoomState } from "../../protocol/Event.ts"
 import type { Seq } from "../../protocol/Ids.ts"
 import type { Envelope, Turn } from "../../protocol/RuleEnvelope.ts"
-import type { OwnView, RoomView } from "../../protocol/View.ts"
 import { isFinished } from "./BackendRecord.ts"
 import { isOn } from "./Match.ts"
 import type { AnyRules, MoveScope } from "./Rules.ts"
@@ -35,12 +34,6 @@ export const mayMove = (rules: Rules, room: RoomState, seat: number): boolean =>
   const turn = turnIn(rules, room)
   return turn === undefined || waitsFor(turn, seat)
 }
-
-/** The same for a client, which may know only its own part of a hidden turn. */
-export const mayMoveIn = (
-  { own, view: { context } }: { readonly own?: OwnView | null | undefined; readonly view: Pick<RoomView, "context"> },
-  seat: number
-): boolean => context?.turn === undefined || (context.turn.seats?.some((one) => one === seat) ?? own?.hasTurn === true)
 
 /** Why a move is late, or null. `seen` is the last event that its player had seen when making it. */
 export const lateness = ({ began }: RoomState, scope: MoveScope, seen: Seq): string | null => {

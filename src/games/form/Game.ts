@@ -1,8 +1,10 @@
 /** `game`, which infers the types of a game from its schemas. */
 import type { BotContext } from "../../core/host/Bot.ts"
+import { withTools } from "../ClientTools.ts"
 import type { BackendSchemas, Game } from "../Game.ts"
 import type { SchemaOf } from "../StandardSchemas.ts"
 import type { Draft } from "../twin/Twin.ts"
+import { wholeGameTools } from "../WholeGameTools.ts"
 import { compile } from "./Compile.ts"
 import type { LobbyContext, LobbyTimerContext, PlayerContext, TimerContext } from "./Context.ts"
 import type {
@@ -212,4 +214,4 @@ export const game = <
   Or<PrivateView, Own>,
   BackendSchemas<Or<Effect, any>, Value, Data, Command, Summary | Before<Players>>,
   Or<Event, any>
-> => compile(definition as unknown as Form) as never
+> => withTools(compile(definition as unknown as Form), wholeGameTools) as never

@@ -3,6 +3,7 @@
  * correctly.
  */
 import { Effect, Mailbox, Option, Random, Schema, Stream } from "effect"
+import { mayMoveIn } from "../../core/client/session/OwnTurn.ts"
 import * as SeatInputs from "../../core/client/session/SeatInputs.ts"
 import type { Player } from "../../core/client/session/State.ts"
 import type { TokenStore } from "../../core/client/session/TokenChain.ts"
@@ -12,7 +13,6 @@ import type { BotContext, Thought } from "../../core/host/Bot.ts"
 import * as InputLedger from "../../core/room/InputLedger.ts"
 import * as Match from "../../core/room/Match.ts"
 import { mayIdle } from "../../core/room/Stepless.ts"
-import { mayMoveIn } from "../../core/room/Turns.ts"
 import type { Profile, RoomId, SeatId, SeatToken, Seq } from "../../protocol/Ids.ts"
 import type { NumberedInput } from "../../protocol/Input.ts"
 import type { Renewal } from "../../protocol/SeatTokens.ts"

@@ -67,7 +67,7 @@ export class LocalActions {
     if (detail !== null) return Effect.fail(new ActionError({ reason: "refused", detail }))
     return this.pending.await((id) => {
       const seen = seenSeq ?? replica.now(this.room)?.seq ?? null
-      this.update(ActionQueue.push(this.queue, { id, action, spectator, seen }, game))
+      this.update(ActionQueue.push(this.queue, { id, action, spectator, seen }, Actions.checksOf(game)))
       if (this.closed !== null) this.close(this.closed)
       if (this.isSending || this.isIdle) return
       this.isSending = true

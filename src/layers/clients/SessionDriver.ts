@@ -5,6 +5,7 @@ import { PositionWriter } from "../../core/client/session/PositionWriter.ts"
 import * as Session from "../../core/client/session/State.ts"
 import { step } from "../../core/client/session/Step.ts"
 import { confirm, renewing, type TokenStore } from "../../core/client/session/TokenChain.ts"
+import { checksOf } from "../../core/room/Actions.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { Seq } from "../../protocol/Ids.ts"
 import type { SeatId } from "../../protocol/Ids.ts"
@@ -94,11 +95,11 @@ export class SessionDriver {
 
   /** Queues an action of the player, or of a spectator with this name. */
   act(action: unknown, spectator?: string, seen?: Seq): Effect.Effect<void, ActionError> {
-    const { Action: schema, actionBytesMax: bytesMax } = this.deps.games[this.session.node!.game]!
+    const checks = checksOf(this.deps.games[this.session.node!.game]!)
     if (this.outdated !== null) return new ActionError({ reason: "cancelled", detail: this.outdated.detail })
-    return schema === undefined
+    return checks.problemOf === undefined
       ? Effect.fail(new ActionError({ reason: "refused", detail: "This game has no actions." }))
-      : this.pending.await((id) => this.put({ _tag: "action", id, action, schema, bytesMax, spectator, seen }))
+      : this.pending.await((id) => this.put({ _tag: "action", id, action, checks, spectator, seen }))
   }
 
   opened(server: ServerSession, at: Place): void {

@@ -44,6 +44,8 @@ interface DevSessionOptions {
   readonly origins: ReadonlyArray<string>
   /** The server file, if there is one. */
   readonly hooks: string | null
+  /** Called when the rules have been compiled again, or have failed to. */
+  readonly onRules: () => void
 }
 
 /** Vite's plugins have seen a change by then. */
@@ -79,7 +81,7 @@ export class DevSession {
   private updates = 0
   private size: number
 
-  constructor(private readonly server: ViteDevServer, game: string, options: DevSessionOptions) {
+  constructor(private readonly server: ViteDevServer, game: string, private readonly options: DevSessionOptions) {
     const { backendToken = randomBytes(24).toString("hex"), bots, hooks, nodes, origins } = options
     this.backendToken = backendToken
     // Inside the project, so that the rules find its packages.
@@ -120,6 +122,12 @@ export class DevSession {
     return this.inTurn(() => this.cluster.nodes)
   }
 
+  /** Calls `read` with the file of the compiled rules once it is up to date. Returns nothing if they do not compile. */
+  async describe<A extends object>(read: (module: string) => Promise<A>): Promise<A | Record<string, never>> {
+    await this.compiling(() => {})
+    return this.error === "compile" ? {} : read(this.modules[0]!.file)
+  }
+
   /** Compiles the code, brings the nodes up to date or starts them, and reloads the pages. */
   async update(isSaved = true): Promise<void> {
     const { applying } = await this.compiling(async () => {
@@ -132,6 +140,8 @@ export class DevSession {
         this.error = "compile"
         this.output.fail(error)
         return { applying: this.inTurn(() => this.run()) }
+      } finally {
+        this.options.onRules()
       }
     })
     await applying

@@ -24,11 +24,19 @@ const exportsOf = async (root: string, module: Rules.NodeModule): Promise<Readon
   }
 }
 
-/** @throws Error if the rules in `file` cannot be loaded, or must not be played. */
-export const check = async (vite: Bundler, config: Vite.ResolvedConfig, file: string): Promise<void> => {
+/**
+ * Returns the file's exports.
+ * @throws Error if the rules in `file` cannot be loaded, or must not be played.
+ */
+export const check = async (
+  vite: Bundler,
+  config: Vite.ResolvedConfig,
+  file: string
+): Promise<Readonly<Record<string, unknown>>> => {
   const exported = await exportsOf(config.root, await Rules.forNode(vite, config, file, "local")).catch((cause) => {
     throw new Error(`hostless: Cannot load ${file}. ${cause instanceof Error ? cause.message : cause}`, { cause })
   })
   const games = isGame(exported["default"]) ? [exported["default"]] : Object.values(exported).filter(isGame)
   for (const problem of games.map(playProblem)) if (problem !== null) throw new Error(`hostless: ${problem}`)
+  return exported
 }

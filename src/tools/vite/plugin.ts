@@ -7,8 +7,10 @@ import * as Vite from "vite"
 import { loadEnv, normalizePath, type Plugin, type ResolvedConfig } from "vite"
 import type { DevNode } from "./DevCluster.ts"
 import { DevSession } from "./DevSession.ts"
+import { describeGames } from "./GameDescription.ts"
 import * as HashedOutput from "./HashedOutput.ts"
 import * as Inspector from "./Inspector.ts"
+import { describeInThread, type Descriptions, PageGame } from "./PageGame.ts"
 import * as PrivatePaths from "./PrivatePaths.ts"
 import * as ProjectEffect from "./ProjectEffect.ts"
 import type * as ProjectVite from "./ProjectVite.ts"
@@ -25,7 +27,8 @@ type Paths = Pick<HostlessOptions, "game" | "server" | "rulesOutput" | "serverOu
 const outputHooks = (
   paths: Paths,
   configOf: () => Vite.ResolvedConfig,
-  hashed: HashedOutput.Recorder
+  hashed: HashedOutput.Recorder,
+  onLoaded: (exported: Readonly<Record<string, unknown>>) => void
 ): Pick<Vite.Plugin, "buildStart" | "writeBundle"> => {
   const modules = new Map<string, Rules.NodeModule>()
   return {
@@ -35,7 +38,7 @@ const outputHooks = (
       async handler() {
         const config = configOf()
         if (config.command !== "build") return
-        await RulesCheck.check(Vite, config, resolve(config.root, paths.game))
+        onLoaded(await RulesCheck.check(Vite, config, resolve(config.root, paths.game)))
         const wanted = [["rules", paths.game, paths.rulesOutput], ["server", paths.server, paths.serverOutput]] as const
         for (const [role, source, output] of wanted) {
           if (!source || !output) continue
@@ -83,6 +86,12 @@ export interface HostlessOptions {
    * @example "dist-node/server.js"
    */
   readonly serverOutput?: string | undefined
+  /**
+   * With true, the page gets the whole game instead of its description. Set it if the page calls the rules through
+   * `room.game`, or relies on a side effect of the game's file.
+   * @default false
+   */
+  readonly rulesInPage?: boolean | undefined
 }
 
 /** Controls the dev server's nodes, for example from tests. */
@@ -120,6 +129,14 @@ export const hostless = (options: HostlessOptions): Plugin<HostlessApi> & { read
     if (session === null) throw new Error("hostless: the dev server is not listening.")
     return session
   }
+  let built: Descriptions = {}
+  const page = new PageGame({
+    file: () => game,
+    // Tests get the whole game.
+    isEnabled: () =>
+      options.rulesInPage !== true && config.mode !== "test" && (config.command === "build" || session !== null),
+    descriptions: async () => session === null ? built : session.describe((module) => describeInThread(module, game))
+  })
   const api: HostlessApi & ProjectVite.PluginFacts = {
     hasServerFile: () => hooks !== null,
     nodes: () => session?.cluster.nodes ?? [],
@@ -164,8 +181,9 @@ export const hostless = (options: HostlessOptions): Plugin<HostlessApi> & { read
       const bots = countOf("bots", options.bots ?? 0, 0, 128)
       const backendToken = options.backendToken ??
         (loadEnv(config.mode, config.envDir, tokenVariable)[tokenVariable] || undefined)
+      const onRules = (): void => page.invalidate(server)
       const begin = (origins: ReadonlyArray<string>): void => {
-        const own = new DevSession(server, game, { nodes, bots, origins, hooks, backendToken })
+        const own = new DevSession(server, game, { nodes, bots, origins, hooks, backendToken, onRules })
         session = own
         const { close } = server
         server.close = async () => void await Promise.all([own.close(), close()])
@@ -190,18 +208,21 @@ export const hostless = (options: HostlessOptions): Plugin<HostlessApi> & { read
     },
     load: {
       order: "pre",
-      // Tests and code for servers may read any file.
       handler: (id, loading) =>
-        session === null || loading?.ssr === true || config.mode === "test"
+        // Tests and code for servers may read any file.
+        page.load(id) ?? (session === null || loading?.ssr === true || config.mode === "test"
           ? null
-          : PrivatePaths.checkModule(config, id)
+          : PrivatePaths.checkModule(config, id))
     },
-    transform: Inspector.withFrameModule,
+    async transform(code, id, transforming) {
+      const redirected = transforming?.ssr === true ? null : await page.transform(this, code, id)
+      return redirected === null ? Inspector.withFrameModule(code, id) : { code: redirected, map: null }
+    },
     handleHotUpdate: async ({ file }) => {
       if (session === null || !session.sources.has(file)) return
       await session.update()
       return []
     },
-    ...outputHooks(options, () => config, hashed)
+    ...outputHooks(options, () => config, hashed, (exported) => built = describeGames(exported, game))
   }
 }

@@ -1,5 +1,4 @@
 /** Scripted stories for the bugs that seeded histories have found. Each has a mutant that brings its bug back. */
-import { Schema } from "effect"
 import assert from "node:assert/strict"
 import type { Room } from "../../../src/browser/client/index.ts"
 import * as ActionQueue from "../../../src/core/client/session/ActionQueue.ts"
@@ -127,7 +126,7 @@ export const stories = {
   // A result overtakes its view by a millisecond at most, so this story is told to the client's queue directly.
   "an outdated page confirms no move that it has not shown": async () => {
     const entry = { id: 1, action: "move", spectator: null }
-    const [waiting] = ActionQueue.push(ActionQueue.empty, entry, { Action: Schema.String, actionBytesMax: 100 })
+    const [waiting] = ActionQueue.push(ActionQueue.empty, entry, { bytesMax: 100 })
     const [sent, batch] = ActionQueue.due(waiting, 4 as Seq, true, 0)
     const result = { number: batch!.number, seq: 5 as Seq, refusals: [] }
     const [unshown, early] = ActionQueue.settle(ActionQueue.answered(sent, result), 4 as Seq)

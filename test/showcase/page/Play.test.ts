@@ -2,6 +2,8 @@
 import { assert, describe, it } from "vitest"
 import { Play } from "../../../src/browser/client/Play.ts"
 import { defineScene } from "../../../src/browser/scene/Scene.ts"
+import { withTools } from "../../../src/games/ClientTools.ts"
+import { wholeGameTools } from "../../../src/games/WholeGameTools.ts"
 import type { RoomId } from "../../../src/protocol/Ids.ts"
 import type { Inputs } from "../../../src/protocol/Session.ts"
 import { Gather } from "../../../src/showcase/games/gather/Gather.ts"
@@ -37,7 +39,7 @@ class Table {
       this.sent.push(message)
       return true
     })
-    this.play.use(used, 60)
+    this.play.use({ ...used, game: withTools(used.game, wholeGameTools) }, 60)
     this.view()
     this.play.seated(this.seat.seat)
   }

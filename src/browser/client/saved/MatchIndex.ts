@@ -2,45 +2,17 @@
  * The matches of one site that this browser can return to. Each has an entry of its own, `ID:match`, because tabs that
  * shared a list would overwrite each other's changes. The tab that plays a match holds the lock named `ID`.
  */
-import { Schema } from "effect"
-import { Profile, RoomId, SeatId, SeatToken } from "../../../protocol/Ids.ts"
-import { optional } from "../../../protocol/Optional.ts"
-import { TokenChain } from "../../../protocol/SeatTokens.ts"
-import { guard } from "../../../protocol/Validation.ts"
+import { guardOf } from "../../../protocol/described/Description.ts"
+import type { SeatToken } from "../../../protocol/Ids.ts"
 import { ClientError } from "../ClientError.ts"
+import { type MatchRecord, matchRecord } from "../Stored.inlined.ts"
 import { siteFolder } from "../tab/SiteFolder.ts"
 import { meta, type WebOptions } from "../WebTransport.ts"
 import type { BrowserProfile } from "./BrowserProfile.ts"
 
-export const KeptSeat = Schema.Struct({
-  room: RoomId,
-  profile: Profile,
-  token: SeatToken,
-  seat: SeatId,
-  tokens: optional(TokenChain)
-})
+export type { MatchRecord }
 
-const MatchRecord = Schema.Struct({
-  /** Between tabs, the name of the slot. */
-  id: Schema.String,
-  game: Schema.String,
-  addresses: Schema.Array(Schema.String),
-  room: RoomId,
-  name: Schema.NullOr(Schema.String),
-  others: Schema.Array(Schema.String),
-  playedAtMs: Schema.Number,
-  /** The match is offered until this time. */
-  untilMs: Schema.Number,
-  /** Between tabs: the game's link, and whether the slot is a spare. The seat is in the slot. */
-  link: Schema.optional(Schema.String),
-  isSpare: Schema.optional(Schema.Boolean),
-  /** On a server: the seat, and the key that came with the page's link. */
-  seat: Schema.optional(KeptSeat),
-  key: Schema.optional(Schema.String)
-})
-export type MatchRecord = typeof MatchRecord.Type
-
-const isRecord = guard(MatchRecord)
+const isRecord = guardOf(matchRecord)
 const recordKey = /^hostless-(?:node|seat)-\w+:match$/
 /** Only the server knows whether a seat has ended, so this many stay after their time. */
 const overdueMax = 20

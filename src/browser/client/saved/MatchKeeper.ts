@@ -1,8 +1,10 @@
 /** Keeps a room's entry in the `MatchIndex` up to date, and finds the seat that a closed tab has left behind. */
 import { offeredMs } from "../../../core/client/session/KeptSeats.ts"
 import type { AnyGame } from "../../../games/Game.ts"
-import { mainRoom, nameOf, type RoomId, type SeatId } from "../../../protocol/Ids.ts"
+import { mainRoom } from "../../../protocol/ForClients.inlined.ts"
+import type { RoomId, SeatId } from "../../../protocol/Ids.ts"
 import { isShowing, roomIdOf } from "../../../protocol/RoomName.ts"
+import { nameOf } from "../../../protocol/Text.ts"
 import { parseCode, roomOfCode } from "../../../protocol/Unlisted.ts"
 import { repeat } from "../../webrtc/Clock.ts"
 import type { Client } from "../Client.ts"

@@ -1,9 +1,9 @@
 /** The body of `host`, which loads it on demand. */
 import { problemOfReplicas } from "../../../core/tab/ReplicaCount.ts"
+import { toolsOf } from "../../../games/ClientTools.ts"
 import type { AnyGame } from "../../../games/Game.ts"
-import { prepare } from "../../../games/Prepare.ts"
-import { nameOf } from "../../../protocol/Ids.ts"
 import { roomIn } from "../../../protocol/RoomLink.ts"
+import { nameOf } from "../../../protocol/Text.ts"
 import { ClientError } from "../ClientError.ts"
 import { connectIn } from "../connect.ts"
 import type { HostOptions, TabRoom } from "../HostOptions.ts"
@@ -132,7 +132,7 @@ export const hostInBrowser = async <G extends AnyGame>(
   options: HostOptions<G>,
   folder: string | null
 ): Promise<TabRoom<G>> => {
-  await prepare(options.game)
+  await toolsOf(options.game).rules?.prepare(options.game)
   const site: Defaults = folder === null
     ? { relays: [], iceServers: [], timeouts: {}, worker: options.worker!, onAbsence: askInPlainDialog }
     : {

@@ -2,11 +2,13 @@
  * The sender's side of exactly-once actions (see `protocol/Action`). Actions wait in order, and one batch at a time is
  * repeated until its result arrives. Pure.
  */
-import { actionBytesMax, actionsPerBatchMax, type Batch, lateReasons, type Result } from "../../../protocol/Action.ts"
-import { Profile, type Seq } from "../../../protocol/Ids.ts"
-import { schemaProblem } from "../../../protocol/SchemaProblem.ts"
-import { type ActionRules, sendable } from "../../room/Actions.ts"
+import type { Batch, Result } from "../../../protocol/Action.ts"
+import { matches } from "../../../protocol/described/Description.ts"
+import { actionBytesMax, actionsPerBatchMax, lateReasons, playerName } from "../../../protocol/ForClients.inlined.ts"
+import type { Seq } from "../../../protocol/Ids.ts"
+import { isMoveProblem } from "../../room/context/RuleNames.ts"
 import { sendAgainAfterMs } from "../../room/InputLedger.ts"
+import { type ActionChecks, sendableBy } from "../../room/SendableAction.ts"
 
 /** The most actions that may wait to be sent. */
 export const waitingMax = 4_096
@@ -64,9 +66,10 @@ type Changed = readonly [queue: ActionQueue, settled: ReadonlyArray<Settled>]
 export const empty: ActionQueue = { waiting: [], flight: null, number: 0 }
 
 /** Queues an action, or settles it at once if it is invalid or the queue is full. */
-export const push = (queue: ActionQueue, entry: Entry, rules: ActionRules): Changed => {
-  const badName = entry.spectator === null ? null : schemaProblem(Profile.fields.name, entry.spectator)
-  const ready = badName === null ? sendable(entry.action, rules) : `The spectator's name is invalid: ${badName}`
+export const push = (queue: ActionQueue, entry: Entry, checks: ActionChecks): Changed => {
+  const ready = entry.spectator === null || matches(playerName, entry.spectator)
+    ? sendableBy(entry.action, checks)
+    : "The spectator's name is invalid: it must have 1 to 24 printable characters."
   if (typeof ready === "string") return [queue, [{ id: entry.id, error: { reason: "invalid", detail: ready } }]]
   if (queue.waiting.length < waitingMax) return [{ ...queue, waiting: [...queue.waiting, { ...entry, ...ready }] }, []]
   const detail = `${waitingMax} actions are already waiting. Wait for their results before sending more.`
@@ -90,13 +93,14 @@ const forgotten: ActionFailure = {
   detail: "The room no longer knows whether this action was applied. Check the view before sending it again."
 }
 
-const isLate = (detail: string): boolean => detail === lateReasons.play || detail === lateReasons.turn
+const reasonOf = (detail: string): ActionFailure["reason"] =>
+  detail === lateReasons.play || detail === lateReasons.turn ? "late" : isMoveProblem(detail) ? "invalid" : "refused"
 
 const outcomes = ({ ids }: Flight, { refusals }: Result): ReadonlyArray<Settled> =>
   ids.map((id, index) => {
     if (refusals === null) return { id, error: forgotten }
     const detail = refusals.find(([at]) => at === index)?.[1]
-    return { id, error: detail === undefined ? null : { reason: isLate(detail) ? "late" : "refused", detail } }
+    return { id, error: detail === undefined ? null : { reason: reasonOf(detail), detail } }
   })
 
 /** Settles the batch in flight if its result is known and the sender has seen the room up to that event. */

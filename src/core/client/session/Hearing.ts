@@ -2,10 +2,11 @@
  * Finds the announced events that are new to a client. It remembers only how far in the room's log the client has got, so
  * it needs neither every view nor the same node. Pure.
  */
-import { type Announced, type Announcement, announcementAt } from "../../../protocol/Announced.ts"
+import type { Announced, Announcement } from "../../../protocol/Announced.ts"
+import { announcementAt } from "../../../protocol/AnnouncedPages.ts"
 import type { SeatId } from "../../../protocol/Ids.ts"
-import { equals } from "../../../protocol/Reign.ts"
 import { isShowing } from "../../../protocol/RoomName.ts"
+import { equals } from "../../../protocol/SameReign.ts"
 import { continues, type Position, type ReceivedView } from "./Views.ts"
 
 export interface Listener {

@@ -1,7 +1,7 @@
 /** Stores a session's position while it runs, because a client that is killed gets no chance to do so at the end. */
-import { mainRoom } from "../../../protocol/Ids.ts"
+import { mainRoom } from "../../../protocol/ForClients.inlined.ts"
 import { emptyRoomMs } from "../../../protocol/Limits.ts"
-import { equals } from "../../../protocol/Reign.ts"
+import { equals } from "../../../protocol/SameReign.ts"
 import type { StoredPosition } from "../../../protocol/StoredPosition.ts"
 import type { RoomView } from "../../../protocol/View.ts"
 import { isSame } from "../../data/Same.ts"

@@ -2,8 +2,8 @@
  * Play can be undone while its player is away, and the node that the player returns to may never have had it. So a client
  * stores how far it has seen a room's log, and compares that with the first view of its next session.
  */
-import { equals } from "../../../protocol/Reign.ts"
 import type { ReignMarks } from "../../../protocol/ReignMarks.ts"
+import { equals } from "../../../protocol/SameReign.ts"
 import type { StoredPosition } from "../../../protocol/StoredPosition.ts"
 import { continues, divergedTicks, type Position } from "./Views.ts"
 

@@ -2,7 +2,6 @@
  * The state, inputs and outputs of a client's session: the room it shows and the seat it holds. A session is
  * independent of the transport and continues from one node to the next.
  */
-import type { Schema } from "effect"
 import type { Account } from "../../../protocol/Account.ts"
 import type { Profile, RoomId, SeatId, SeatToken } from "../../../protocol/Ids.ts"
 import type { RoomOptions } from "../../../protocol/Match.ts"
@@ -13,6 +12,7 @@ import type { Refusal } from "../../../protocol/Subscription.ts"
 import type { RoomView, SharedView } from "../../../protocol/View.ts"
 import type { FromNode } from "../../../protocol/ViewBits.ts"
 import type { Codec } from "../../data/codec/Codec.ts"
+import type { ActionChecks } from "../../room/SendableAction.ts"
 import type { Divergence } from "../prediction/Divergence.ts"
 import * as ActionQueue from "./ActionQueue.ts"
 import type * as HeldSeat from "./HeldSeat.ts"
@@ -164,11 +164,9 @@ export type Input =
     readonly _tag: "action"
     readonly id: number
     readonly action: unknown
-    readonly schema?: Schema.Schema.AnyNoContext | undefined
+    readonly checks?: ActionChecks
     /** The event of the view on which the player has decided, if that is not the shown one. */
     readonly seen?: ActionQueue.Entry["seen"] | undefined
-    /** The game's `actionBytesMax`. */
-    readonly bytesMax?: number | undefined
     readonly spectator?: string | undefined
   }
   /** The client is shutting down, so settle all its actions. */

@@ -2,13 +2,13 @@
  * The step function of a client's session: it takes an input and returns the next state and actions. It has no clock or
  * I/O.
  */
+import { protocolVersion } from "../../../protocol/ForClients.inlined.ts"
 import type { RoomId } from "../../../protocol/Ids.ts"
-import { protocolVersion } from "../../../protocol/Reachability.ts"
-import { equals } from "../../../protocol/Reign.ts"
 import type { ReignMarks } from "../../../protocol/ReignMarks.ts"
+import { awaitsRepair } from "../../../protocol/Repair.ts"
+import { equals } from "../../../protocol/SameReign.ts"
 import type { Cluster, NodeMessage, Welcome } from "../../../protocol/Session.ts"
 import type { Resync } from "../../../protocol/SessionRequests.ts"
-import { awaitsRepair } from "../../../protocol/Subscription.ts"
 import type { FromNode, ViewBits } from "../../../protocol/ViewBits.ts"
 import * as Divergence from "../prediction/Divergence.ts"
 import * as ActionQueue from "./ActionQueue.ts"
@@ -434,9 +434,9 @@ const reportRollback = (draft: Draft, byMs: number): void => {
 
 const queueAction = (draft: Draft, input: Extract<Input, { readonly _tag: "action" }>): void => {
   const { actions, room, seat, spectatorName, views } = draft.state
-  const { action, bytesMax, id, schema, spectator = seat === null ? spectatorName : null } = input
+  const { action, checks = {}, id, spectator = seat === null ? spectatorName : null } = input
   const seen = input.seen ?? views.shown?.view.seq ?? null
-  draft.settle(ActionQueue.push(actions, { id, action, spectator, seen }, { Action: schema, actionBytesMax: bytesMax }))
+  draft.settle(ActionQueue.push(actions, { id, action, spectator, seen }, checks))
   if (room === null) draft.abandon("all", "the client has not entered a room")
   else if (seat === null && views.over !== null) draft.abandon("all", "the room ended")
 }

@@ -1,6 +1,7 @@
 /** How a client replaces its seat's token with each move. See `protocol/SeatTokens`. */
+import { earlierMax } from "../../../protocol/ForClients.inlined.ts"
 import type { PeerId, SeatToken } from "../../../protocol/Ids.ts"
-import { earlierMax, type TokenChain } from "../../../protocol/SeatTokens.ts"
+import type { TokenChain } from "../../../protocol/SeatTokens.ts"
 import type { ClientMessage } from "../../../protocol/Session.ts"
 
 /** Where a client keeps its seat's tokens. A `write` must be complete when it returns, because the move follows. */

@@ -3,14 +3,7 @@
  * matches the extrapolation takes one byte, or need not be sent at all.
  */
 import type { SeatId } from "../../../protocol/Ids.ts"
-import {
-  gameViewOf,
-  hasSecrets,
-  type OwnView,
-  ownViewOf,
-  type SharedView,
-  sharedViewOf
-} from "../../../protocol/View.ts"
+import { gameViewOf, hasSecrets, ownViewOf, type SharedView, sharedViewOf } from "../../../protocol/View.ts"
 import { BitWriter, readAll, Unreadable } from "../../data/codec/Bits.ts"
 import { type Codec, compile } from "../../data/codec/Codec.ts"
 import { isSame } from "../../data/Same.ts"
@@ -19,6 +12,9 @@ import { callOn } from "../../room/Applying.ts"
 import { type PredictedRules, predicts } from "../../room/PredictedRules.ts"
 import { CallsCodec, emptyStep } from "../prediction/CallsCodec.ts"
 import { StateStream } from "../prediction/StateStream.ts"
+import { type ViewCodec, type Viewed, withoutForesight, withOwnViews } from "./PlainViewCodec.ts"
+
+export type { ViewCodec, Viewed, ViewReader } from "./PlainViewCodec.ts"
 
 /** Rounds successive views as a client decodes them. Each costs only its differences from the one before. */
 class RoundedViews {
@@ -45,41 +41,6 @@ class RoundedViews {
     }
     return rounded
   }
-}
-
-/** The parts of a game that the view codec needs. */
-export interface Viewed extends NonNullable<Parameters<typeof sharedViewOf>[0]> {
-  // oxlint-disable-next-line typescript/no-explicit-any -- each game has its own view type
-  readonly ahead?: (view: any) => unknown
-  // oxlint-disable-next-line typescript/no-explicit-any -- each game has its own view type
-  readonly predict?: (view: any, seat: SeatId, inputs: ReadonlyArray<never>) => unknown
-}
-
-/** The part of a view codec that reads views. */
-export interface ViewReader extends Codec<SharedView> {
-  /** The codec of each client's own part. Set only for a game with secrets. */
-  readonly own?: Codec<OwnView | null>
-  /** Set only for a game with `prediction`. */
-  readonly predicted?: {
-    /** A codec works best for one room, because it remembers the last state and the size of its difference. */
-    readonly forRoom: () => ViewCodec
-    /** Writes a delta that the client can read without running `step`. */
-    readonly writeDifference: (out: BitWriter, view: SharedView, base: SharedView) => boolean
-  }
-}
-
-export interface ViewCodec extends ViewReader {
-  /** The schemas that views must match exactly. Set only for a game with secrets. */
-  readonly schemas?: Pick<Viewed, "Event" | "PrivateView" | "View">
-  /** Whether the encoded view includes all seats' acks. Otherwise each client gets its own separately. */
-  readonly tellsAcks: boolean
-  /** Extrapolates a view by one tick, assuming no new inputs. Null if the game cannot. Throws if the game does. */
-  readonly next: ((view: SharedView) => SharedView) | null
-  /**
-   * Returns a `write` for successive views against one base that extrapolates each tick only once. The writer returns
-   * false if the view matches the extrapolation. With `onlyIfNews`, what it has written is then incomplete.
-   */
-  readonly writerFrom: (base: SharedView) => (out: BitWriter, view: SharedView, onlyIfNews?: boolean) => boolean
 }
 
 /** The width of the field that gives a delta's distance from its base, in ticks. */
@@ -184,12 +145,7 @@ const foreseeing = (game: Viewed, codec: Codec<SharedView>, ahead: Ahead): ViewC
 const sharedCodec = (game: Viewed): ViewCodec => {
   const codec = compile(sharedViewOf(game), { isView: true })
   const ahead = aheadOf(game)
-  return ahead !== null ? foreseeing(game, codec, ahead) : {
-    ...codec,
-    tellsAcks: game.ordering === "committed",
-    next: null,
-    writerFrom: (base) => (out, view) => codec.write(out, view, base)
-  }
+  return ahead !== null ? foreseeing(game, codec, ahead) : withoutForesight(codec, game)
 }
 
 /** With `prediction`, the state travels in the place of the game's view, which the client computes from it. */
@@ -234,8 +190,7 @@ export const viewCodec = (game: Viewed): ViewCodec => {
   if (predicts(game)) return stateCodec(game)
   const shared = sharedCodec(game)
   if (!hasSecrets(game)) return shared
-  const own = compile(ownViewOf(game), { isView: true })
-  return { ...shared, own, schemas: game, hash: hash([shared.hash, own.hash]) }
+  return { ...withOwnViews(shared, compile(ownViewOf(game), { isView: true })), schemas: game }
 }
 
 /** Extrapolates the next `ticks` views, assuming no new inputs. Empty if the game cannot extrapolate or throws. */

@@ -8,10 +8,11 @@
  *   which keeps increasing even when a new room replaces an ended one and the clock restarts.
  * - A newer epoch always wins, whatever its clock. `regressions` counts the rollbacks that this causes.
  */
+import { matches } from "../../../protocol/described/Description.ts"
+import { ownView } from "../../../protocol/ForClients.inlined.ts"
 import type { Epoch } from "../../../protocol/Ids.ts"
-import { equals } from "../../../protocol/Reign.ts"
-import { guard } from "../../../protocol/Validation.ts"
-import { OwnView, type RoomView, type SharedView } from "../../../protocol/View.ts"
+import { equals } from "../../../protocol/SameReign.ts"
+import type { OwnView, RoomView, SharedView } from "../../../protocol/View.ts"
 import { type Ack, basesMax, type ViewBits } from "../../../protocol/ViewBits.ts"
 import { readAs, Unreadable } from "../../data/codec/Bits.ts"
 import { apply, isPatch } from "../../data/Delta.ts"
@@ -224,8 +225,6 @@ const viewOf = (
   }
 }
 
-const isOwnView = guard(OwnView)
-
 /** Decodes the client's own part of the view. Returns null if it has none, and undefined if it is invalid. */
 const ownOf = (message: ViewMessage, before: OwnView | null, { codec }: Reader): OwnView | null | undefined => {
   if (message.own === undefined) return before
@@ -235,7 +234,7 @@ const ownOf = (message: ViewMessage, before: OwnView | null, { codec }: Reader):
     case "delta": {
       if (message.own === null) return null
       const own = patched(before, message.own)
-      return isOwnView(own) ? own : undefined
+      return matches(ownView, own) ? own : undefined
     }
     case "view": {
       const own = readAs("edits", message.own, (from) => codec?.own?.read(from, before))

@@ -8,7 +8,6 @@
 import { type BitReader, type BitWriter, Unreadable } from "./Bits.ts"
 import { readWhole, writeWhole } from "./Numbers.ts"
 import { type Part, readChange, writeChange } from "./Part.ts"
-import { heldEach } from "./Rounding.ts"
 import { text } from "./Texts.ts"
 
 /** Reads a collection's length, given that `known` entries are in the base. */
@@ -25,7 +24,6 @@ const goneOf = (base: ReadonlyArray<unknown>, value: ReadonlyArray<unknown>): nu
 const none: ReadonlyArray<never> = []
 
 export const list = <A>(item: Part<A>): Part<ReadonlyArray<A>> => ({
-  ...heldEach(item),
   shape: `[${item.shape}]`,
   write: (out, value, base) => {
     if (!Array.isArray(value)) throw new TypeError(`${String(value)} is not an array`)
@@ -125,7 +123,6 @@ export const record = <A>(isKey: (key: string) => boolean, item: Part<A>, isOrde
   const keysOf = isOrdered ? Object.keys : canonicalKeys
   const { readNew, writeNew } = newEntries(isKey, item)
   return {
-    ...heldEach(item),
     shape: `<${item.shape}>`,
     write: (out, value, base) => {
       if (typeof value !== "object" || value === null) throw new TypeError(`${String(value)} is not a record`)

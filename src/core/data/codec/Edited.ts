@@ -1,12 +1,13 @@
 /** Lists and records in both encodings. They differ only in deltas, which `stored` writes by index. */
 import { byKey } from "../edits/Keyed.ts"
-import { sourcesOf } from "../edits/Lists.ts"
 import { type Run, runsOf } from "../edits/Sources.ts"
 import { type BitReader, type BitWriter, Unreadable } from "./Bits.ts"
 import * as Collections from "./Collections.ts"
 import { type Entries, isIndex, readKey, sameKeys, writeKey } from "./Collections.ts"
 import { Gaps, readGolomb, writeGolomb } from "./Gaps.ts"
 import { type Part, readChange, writeChange } from "./Part.ts"
+import { heldEach } from "./Rounding.ts"
+import type { CodecTools } from "./Tools.ts"
 
 // -------------------------------------------------------------------- layout
 
@@ -220,17 +221,18 @@ const readEntries = <A>(item: Part<A>, from: BitReader, runs: List<Run>, base: L
 const listEntryBytes = 8
 const recordEntryBytes = 64
 
-export const list = <A>(item: Part<A>): Part<ReadonlyArray<A>> => {
+export const list = <A>(item: Part<A>, tools: CodecTools): Part<ReadonlyArray<A>> => {
   const first = Collections.list(item)
   const edits = {
     write: (out: BitWriter, value: ReadonlyArray<A>, base: ReadonlyArray<A>): boolean => {
-      const runs = runsOf(sourcesOf(base, value))
+      const runs = runsOf(tools.sourcesOf(base, value))
       const isMoved = writeLayout(out, runs, base.length)
       return writeEntries(item, out, runs, value, base) || isMoved
     }
   }
   return {
     ...first,
+    ...heldEach(item, tools),
     write: (out, value, base) => {
       if (out.encoding === "stored" || base === undefined || !Array.isArray(value)) return first.write(out, value, base)
       return out.memo !== null && base.length > shortMax
@@ -318,7 +320,12 @@ const readKeys = (from: BitReader, runs: ReadonlyArray<Run>, known: Keys, isKey:
 }
 
 /** `isKey` checks a key against the schema. The order of the keys is kept only if the record `isOrdered`. */
-export const record = <A>(isKey: (key: string) => boolean, item: Part<A>, isOrdered: boolean): Part<Entries<A>> => {
+export const record = <A>(
+  isKey: (key: string) => boolean,
+  item: Part<A>,
+  isOrdered: boolean,
+  tools: CodecTools
+): Part<Entries<A>> => {
   const first = Collections.record(isKey, item, isOrdered)
   /** Listing a large record's keys takes longer than all the rest, and each value is the next base. */
   const tables = new WeakMap<object, Table<A>>()
@@ -329,6 +336,7 @@ export const record = <A>(isKey: (key: string) => boolean, item: Part<A>, isOrde
   const edits = { write: (out: BitWriter, value: Table<A>, base: Table<A>) => writeTable(item, out, value, base) }
   return {
     ...first,
+    ...heldEach(item, tools),
     write: (out, value, base) => {
       if (out.encoding === "stored" || base === undefined || typeof value !== "object" || value === null) {
         return first.write(out, value, base)

@@ -3,12 +3,12 @@
  */
 import type { Schema, SchemaAST } from "effect"
 import { decodeBody, encodeBody } from "../../../protocol/Frame.ts"
-import { plainForm, sharingForm } from "../../../protocol/PlainForm.ts"
 import * as Delta from "../Delta.ts"
 import { shapeHash } from "../Shape.ts"
 import { type BitReader, type BitWriter, Unreadable } from "./Bits.ts"
 import { readWhole, writeWhole } from "./Numbers.ts"
 import type { Part } from "./Part.ts"
+import type { CodecTools } from "./Tools.ts"
 import { weightOf } from "./Weight.ts"
 
 /** Writes any plain data as length-prefixed MessagePack. */
@@ -30,12 +30,12 @@ export const readBytes = (from: BitReader): Uint8Array => {
 /** A patch may hold any number, because the schema decides whether it must be finite. */
 const isNumber = (value: unknown): boolean => typeof value === "number"
 
-export const foreign = (ast: SchemaAST.AST): Part => {
+export const foreign = (ast: SchemaAST.AST, { diff, plainForm, sharingForm }: CodecTools): Part => {
   const forms = { stored: plainForm(ast), edits: sharingForm(ast) }
   const patches = {
     write: (out: BitWriter, value: unknown, base: unknown): boolean => {
       const { of } = forms[out.encoding]
-      const patch = Delta.diff(of(base), of(value), out.encoding)
+      const patch = diff(of(base), of(value), out.encoding)
       if (patch === Delta.empty) return false
       writeBody(out, patch)
       return true

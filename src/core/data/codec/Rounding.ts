@@ -1,6 +1,6 @@
 /** Rounds the quantised numbers in collections and structs, as the reader will decode them. */
-import { movesOf } from "../checks/Counterparts.ts"
 import type { Part } from "./Part.ts"
+import type { CodecTools } from "./Tools.ts"
 
 type Held = NonNullable<Part["held"]>
 type Entries = { [key: string]: unknown }
@@ -28,7 +28,7 @@ export const heldEntries = (
   return next ?? value
 }
 
-const heldList = (held: Held, list: List, before: List, known: List): List => {
+const heldList = (held: Held, list: List, before: List, known: List, { movesOf }: CodecTools): List => {
   const moves = before.length === 0 ? null : movesOf(before, list)
   let next: Array<unknown> | null = null
   for (let at = 0; at < list.length; at++) {
@@ -41,10 +41,10 @@ const heldList = (held: Held, list: List, before: List, known: List): List => {
 }
 
 /** Lifts an item's `held` to a list or record of such items. */
-export const heldEach = ({ held }: Part): Pick<Part, "held"> =>
+export const heldEach = ({ held }: Part, tools: CodecTools): Pick<Part, "held"> =>
   held === undefined ? {} : {
     held: (value, before, known) =>
       Array.isArray(value)
-        ? heldList(held, value, Array.isArray(before) ? before : [], known)
+        ? heldList(held, value, Array.isArray(before) ? before : [], known, tools)
         : heldEntries(Object.keys(value), () => held, value, before, known)
   }

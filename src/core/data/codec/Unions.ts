@@ -1,9 +1,9 @@
 /** Unions: the member's index, followed by the value. The value is a delta if the base is of the same member. */
 import type { SchemaAST } from "effect"
-import { exactGuardOf, guardOf } from "../../../protocol/PlainForm.ts"
 import { Unreadable } from "./Bits.ts"
 import { widthOf } from "./Numbers.ts"
 import type { Part } from "./Part.ts"
+import type { CodecTools } from "./Tools.ts"
 
 export interface Member {
   readonly is: (value: unknown) => boolean
@@ -83,7 +83,10 @@ const apartBy = (name: PropertyKey, types: ReadonlyArray<SchemaAST.AST>): Readon
  * Builds a guard for each member. A single member needs no check, and structs use a discriminating field if they have
  * one.
  */
-export const guardsOf = (types: ReadonlyArray<SchemaAST.AST>): ReadonlyArray<Member["is"]> => {
+export const guardsOf = (
+  types: ReadonlyArray<SchemaAST.AST>,
+  { exactGuardOf, guardOf }: CodecTools
+): ReadonlyArray<Member["is"]> => {
   if (types.length === 1) return [() => true]
   const structs = types.map(unfiltered)
   const [first] = structs

@@ -1,5 +1,5 @@
 /** Names rules as the game's definition does, such as `moves.bid` or `timers.turn`. */
-import { turnTimer } from "../../../protocol/RuleEnvelope.ts"
+import { turnTimer } from "../../../protocol/ForClients.inlined.ts"
 import type { Cause } from "../../../protocol/Suspension.ts"
 import type { RuleCall, Rules } from "../Rules.ts"
 import { isEnvelope } from "./OwnState.ts"
@@ -34,3 +34,6 @@ export const moveProblem = (action: unknown, problem: string): string =>
     /^The action does not match the game's Action schema/,
     () => `The move "${moveOf(action).slice(0, 64)}" does not match its schema`
   )
+
+/** Whether a refusal is one that `moveProblem` has restated. */
+export const isMoveProblem = (detail: string): boolean => /^The move ".*?" does not match its schema: /.test(detail)

@@ -10,12 +10,12 @@ import * as Opening from "../../../browser/client/Opening.ts"
 import type { Clock } from "../../../browser/webrtc/Clock.ts"
 import type { Heard } from "../../../core/client/session/Hearing.ts"
 import { continues } from "../../../core/client/session/Views.ts"
-import { check } from "../../../core/data/ClientValues.ts"
 import { isEqual } from "../../../core/data/StateHash.ts"
 import * as Boundary from "../../../core/host/sequencer/Boundary.ts"
 import type { Source } from "../../../core/network/admission/Source.ts"
 import { TokenBucket } from "../../../core/network/admission/TokenBucket.ts"
-import { moveOf, moveProblem } from "../../../core/room/context/RuleNames.ts"
+import { moveOf } from "../../../core/room/context/RuleNames.ts"
+import { actionProblem } from "../../../core/room/Explanations.ts"
 import { optionRulesOf } from "../../../core/room/Rules.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import { mainRoom, type SeatToken } from "../../../protocol/Ids.ts"
@@ -106,11 +106,7 @@ const resultOf = (game: AnyGame, action: unknown, settled: PromiseSettledResult<
   if (reason === "unknown" || reason === "cancelled") return { status: reason, message }
   if (reason === "late") return { status: "refused", late: true, message }
   if (game.Action === undefined) return { status: "refused", message }
-  // What a schema's filter has thrown is not for players.
-  let hasThrown = false
-  const checked = check("action", action, game.Action, game.actionBytesMax, () => hasThrown = true)
-  const isNamed = typeof checked === "string" && !hasThrown
-  return { status: "refused", message: isNamed ? moveProblem(action, checked) : message }
+  return { status: "refused", message: actionProblem(game, action) ?? message }
 }
 
 export class JsonPlayer {

@@ -11,6 +11,7 @@ import { markChecked, notBeforeSeen, type Timed } from "../../../core/host/seque
 import { LogLimiter } from "../../../core/network/admission/LogLimiter.ts"
 import * as Actions from "../../../core/room/Actions.ts"
 import { playerOptionsProblem } from "../../../core/room/context/PlayerOptions.ts"
+import { explained, optionsProblem } from "../../../core/room/Explanations.ts"
 import { fingerprintOf } from "../../../core/room/InputLedger.ts"
 import { tokenOfAccount } from "../../../core/room/SeatTokens.ts"
 import type { AnyGame } from "../../../games/Game.ts"
@@ -171,7 +172,9 @@ class ClientActions implements Watcher {
   result(): Result | null {
     const { batch, gameClient, session } = this
     const shown = session.feed?.newest
-    return batch?.room !== session.room || shown == null ? null : gameClient.resultIn(shown, batch)
+    if (batch?.room !== session.room || shown == null) return null
+    const result = gameClient.resultIn(shown, batch)
+    return result && explained(this.game, batch.actions, result)
   }
 
   private isRemoved(room: RoomId): boolean {
@@ -273,13 +276,20 @@ export const make = Effect.fnUntraced(function*(
     }
   }
 
+  /** Why a session's last `open` was invalid. Its `join` is refused, or else the room would get the default options. */
+  const refusedOpenings = new WeakMap<ClientSession, { readonly room: RoomId; readonly problem: string }>()
+
   const join = (session: ClientSession, join: ClientSeats.Join): void => {
     const { room, subscription } = join
     const seat = join.seat && ClientSeats.playerOf(session, join.seat)
     const chosen = session.opening?.room === room && { options: session.opening.options }
     session.opening = null
     session.subscription = subscription
-    const explanation = seat?.profile.options && playerOptionsProblem(game, seat.profile.options)
+    const unopened = refusedOpenings.get(session)
+    refusedOpenings.delete(session)
+    const explanation = unopened?.room === room
+      ? unopened.problem
+      : seat?.profile.options && playerOptionsProblem(game, seat.profile.options)
     if (explanation) return refuse(session, subscription, new SeatError({ reason: "refused", explanation }))
     session.views.announced(join, feeds.codec.hash)
     // Replays cannot be predicted: they may pause or change speed at any time.
@@ -340,7 +350,10 @@ export const make = Effect.fnUntraced(function*(
   /** Opens a new room. The game's schema decides which options are valid. */
   const open = (session: ClientSession, room: RoomId, given: RoomOptions): void => {
     const options = Boundary.options(game, given)
-    if (options === null) return reject(session)
+    if (options === null) {
+      refusedOpenings.set(session, { room, problem: optionsProblem(game, given) })
+      return reject(session)
+    }
     session.opening = { room, options }
     // The client learns the reason when it tries to join the room.
     if (quotas.enter(room, session.source) !== null) return

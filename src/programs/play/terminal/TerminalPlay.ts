@@ -3,6 +3,8 @@ import { Deferred, Effect, Runtime, Schedule, type Scope, Stream } from "effect"
 import { Play } from "../../../browser/client/Play.ts"
 import * as Acts from "../../../core/client/session/Acts.ts"
 import type { Fault, Player } from "../../../core/client/session/State.ts"
+import { withTools } from "../../../games/ClientTools.ts"
+import { wholeGameTools } from "../../../games/WholeGameTools.ts"
 import { afterMatch } from "../../../layers/clients/LateJoin.ts"
 import type { RoomId } from "../../../protocol/Ids.ts"
 import type { Inputs, Lost } from "../../../protocol/Session.ts"
@@ -49,7 +51,7 @@ class TerminalPlayer {
     private readonly nowMs: () => number
   ) {
     this.play = new Play(tickRate, (message) => this.send(message))
-    this.play.use(scene.description, tickRate)
+    this.play.use({ ...scene.description, game: withTools(scene.description.game, wholeGameTools) }, tickRate)
   }
 
   /** A player who was refused a seat may not give up the game of others. */

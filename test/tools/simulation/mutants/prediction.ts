@@ -14,7 +14,7 @@ const lossy: Scenario = {
 export const prediction: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "sending the state for prediction without rounding it",
-    edits: [edit("core/data/codec/Codec.ts", "packing !== undefined && !isExact", "packing !== undefined")],
+    edits: [edit("core/data/codec/Compiler.ts", "packing !== undefined && !isExact", "packing !== undefined")],
     scenario: lossy,
     caughtBy: /^exact: .*\/state\//
   },

@@ -1,0 +1,91 @@
+/** The hooks that give a page a description of its game in the place of the rules. */
+import { once } from "node:events"
+import { basename, dirname } from "node:path"
+import { pathToFileURL } from "node:url"
+import { Worker } from "node:worker_threads"
+import type * as Vite from "vite"
+import * as GameImports from "./GameImports.ts"
+
+/** The source of each game's description, by the name of its export. */
+export type Descriptions = Readonly<Record<string, string>>
+
+const query = "?hostless-description="
+
+/** Rules that take longer to load are left to the page and the nodes, which report why. */
+const patienceMs = 10_000
+
+const describer = new URL("../../../dist/tools/vite/GameDescription.js", import.meta.url).href
+
+/**
+ * Describes the games of a compiled module, or none if it fails to load. A thread does that, because the rules of a dev server
+ * change all the time, and may never finish.
+ */
+export const describeInThread = async (module: string, file: string): Promise<Descriptions> => {
+  const program =
+    `const { parentPort, workerData: { describer, file, url } } = process.getBuiltinModule("worker_threads")
+Promise.all([import(describer), import(url)]).then(([{ describeGames }, all]) => parentPort.postMessage(describeGames(all, file)))`
+  const workerData = { describer, file, url: pathToFileURL(module).href }
+  const thread = new Worker(program, { eval: true, workerData, stdout: true, stderr: true })
+  thread.on("error", () => {})
+  try {
+    return (await once(thread, "message", { signal: AbortSignal.timeout(patienceMs) }))[0]
+  } catch {
+    return {}
+  } finally {
+    void thread.terminate()
+  }
+}
+
+export interface Sources {
+  /** The game's file. */
+  readonly file: () => string
+  readonly isEnabled: () => boolean
+  readonly descriptions: () => Promise<Descriptions>
+}
+
+export class PageGame {
+  /** The modules that have been loaded as descriptions. */
+  private readonly loaded = new Set<string>()
+
+  constructor(private readonly sources: Sources) {}
+
+  /** Null unless the module is a description. An export that has none is passed on from the game's file. */
+  load(id: string): Promise<string> | null {
+    const file = this.sources.file()
+    if (!id.startsWith(file + query)) return null
+    const name = decodeURIComponent(id.slice((file + query).length).replace(/&.*/, ""))
+    this.loaded.add(id)
+    return this.sources.descriptions().then((all) =>
+      all[name] ?? `export { ${JSON.stringify(name)} as default } from ${JSON.stringify(file)}\n`
+    )
+  }
+
+  /** Call it with a module that other plugins have turned into JavaScript. */
+  async transform(context: Vite.Rollup.PluginContext, code: string, id: string): Promise<string | null> {
+    const file = this.sources.file()
+    // A directory's index is imported by the directory's name.
+    const stem = basename(/\/index\.\w+$/.test(file) ? dirname(file) : file).replace(/\.\w+$/, "")
+    const isOwn = !id.includes("/node_modules/") && !id.startsWith("\0") && !id.startsWith(file)
+    if (!this.sources.isEnabled() || !isOwn || !code.includes(stem) || !code.includes("import")) return null
+    let program
+    try {
+      program = context.parse(code)
+    } catch {
+      // It is a style sheet or a page, or Vite reports the mistake.
+      return null
+    }
+    const isGameFile = async (specifier: string): Promise<boolean> =>
+      specifier.includes(stem) && (await context.resolve(specifier, id))?.id === file
+    return GameImports.redirect(code, program, isGameFile, (name) => file + query + encodeURIComponent(name))
+  }
+
+  /** Makes a dev server load the descriptions again. */
+  invalidate(server: Vite.ViteDevServer): void {
+    // Vite 5 has no environments.
+    const { moduleGraph } = (server.environments?.client ?? server) as Vite.DevEnvironment
+    for (const id of this.loaded) {
+      const module = moduleGraph.getModuleById(id)
+      if (module !== undefined) moduleGraph.invalidateModule(module)
+    }
+  }
+}

@@ -371,7 +371,7 @@ export class Play {
     const own = this.prediction?.sample(nowMs) ?? null
     const points = Object.assign(others, own?.points)
     const drawn = { view: own === null ? game : own.view, points, ...this.privateMotion?.draw(points, nowMs) }
-    this.drawn = { tick: this.smoothing.clock ?? this.privateMotion?.clock ?? clock, atMs: nowMs }
+    this.drawn = { tick: this.smoothing?.clock ?? this.privateMotion?.clock ?? clock, atMs: nowMs }
     return drawn
   }
 

@@ -1,4 +1,4 @@
-/** Measures a server whose players mostly wait: `idle`, `scale` or `heap`. See bench/README.md. */
+/** Measures a server whose players mostly wait: `idle`, `joins`, `scale` or `heap`. See bench/README.md. */
 import { fork } from "node:child_process"
 import { randomBytes } from "node:crypto"
 import { once } from "node:events"
@@ -156,6 +156,13 @@ const idle = async (kind, build) => {
   )
 }
 
+const joins = async (kind, build) => {
+  const rooms = Number(options.players ?? 300) / 2
+  const { measure, order } = await start(kind, build, 2 * rooms)
+  const joinMs = async () => (await measure(() => order("park", rooms, Number(options.rate)))).cpuMs / (2 * rooms)
+  return { firstJoinMs: await joinMs(), laterJoinMs: await joinMs() }
+}
+
 const scale = async (kind, build) => {
   const players = Number(options.players ?? 10_000)
   const [batch, rounds, wholeClientsMax] = [60, 5, 1_000]
@@ -223,8 +230,8 @@ const mapValues = (record, change) =>
 const rounded = (figures) => JSON.stringify(mapValues(figures, (value) => Number(value.toPrecision(3))))
 const ratios = (figures, base) => mapValues(figures, (value, name) => value / base[name])
 
-const measureOne = { idle, scale, heap }[study]
-if (measureOne === undefined) throw new Error("Name a study: idle, scale or heap.")
+const measureOne = { idle, joins, scale, heap }[study]
+if (measureOne === undefined) throw new Error("Name a study: idle, joins, scale or heap.")
 for (const kind of options.servers.split(",")) {
   const figures = await measureOne(kind, fileAt("../..")).finally(cleanUp)
   console.log(kind, rounded(figures))

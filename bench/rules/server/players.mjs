@@ -1,6 +1,6 @@
 // Fills a server's 28 rooms with 8 players each, who turn twice a second. They use the protocol of the build in the given
 // checkout, and do not decode the views. The parent asks for the `count` of messages per player so far, or
-// for the times of the `failovers`, after which a server may go away. The players are spread over the given servers.
+// for the dates of the `failovers`, after which a server may go away. The players are spread over the given servers.
 import { existsSync, readFileSync } from "node:fs"
 import { resolve } from "node:path"
 import { pathToFileURL } from "node:url"
@@ -26,7 +26,7 @@ const hasEditions = existsSync(resolve(checkout, "dist/protocol/Edition.js"))
 
 let received = 0
 /** Null until the parent has asked for them. */
-let failoversMs = null
+let failoversAtMs = null
 
 const play = (room, player) =>
   new Promise((seated) => {
@@ -62,14 +62,14 @@ const play = (room, player) =>
           `The server sent "${message._tag}": ${message.detail ?? "it does not share the players' codec."}`
         )
       }
-      if (message._tag === "host-changed") failoversMs?.push(message.failoverMs)
+      if (message._tag === "host-changed") failoversAtMs?.push(Date.now())
       if (message._tag === "seated") seated()
       if (message._tag !== "view") return
       epoch = message.epoch
       setTimeout(turn, 500 * Math.random())
     })
     socket.on("close", () => {
-      if (failoversMs === null) throw new Error("The server closed a player's connection.")
+      if (failoversAtMs === null) throw new Error("The server closed a player's connection.")
     })
   })
 
@@ -78,6 +78,6 @@ await Promise.all(Array.from({ length: rooms }, async (_, room) => {
 }))
 process.on(
   "message",
-  (question) => process.send(question === "count" ? received / (rooms * seats) : failoversMs ??= [])
+  (question) => process.send(question === "count" ? received / (rooms * seats) : failoversAtMs ??= [])
 )
 process.send("seated")

@@ -1,7 +1,8 @@
 // The CPU time of `hostless serve` with 28 rooms of one game file, in two built checkouts. It needs Linux.
-//   node bench/rules/server/run.mjs OTHER_CHECKOUT [ROUNDS] [peer | default | POSTGRES_URL]
+//   node bench/rules/server/run.mjs OTHER_CHECKOUT [ROUNDS] [peer | default | POSTGRES_URL] [cpu | failover]
 // Both checkouts run at the same time, so that a change in the machine's speed affects them alike. With PostgreSQL, each has two
-// servers, and one of them is killed at the end. The database's CPU time is not counted, and the rooms are left behind in it.
+// servers. The database's CPU time is not counted, and the rooms are left behind in it.
+// For `failover`, which needs PostgreSQL, the checkouts take turns, and one of the two servers is killed.
 import { fork, spawn } from "node:child_process"
 import { once } from "node:events"
 import { basename, dirname, join, resolve } from "node:path"
@@ -10,7 +11,7 @@ import { setTimeout as sleep } from "node:timers/promises"
 import { fileURLToPath } from "node:url"
 import { cpuMs, median, projectFor, stop, stopAll, watched } from "../../checkouts/processes.mjs"
 
-const [other, rounds = "3", setup = "peer"] = process.argv.slice(2)
+const [other, rounds = "3", setup = "peer", study = "cpu"] = process.argv.slice(2)
 if (other === undefined) throw new Error("Name the built checkout to compare with.")
 const at = (path) => fileURLToPath(new URL(path, import.meta.url))
 const warmUpMs = 15_000
@@ -51,12 +52,15 @@ const start = async (checkout) => {
       atMs: performance.now(),
       cpuMs: servers.reduce((sum, { child }) => sum + cpuMs(child.pid), 0)
     }),
-    /** The median for the rooms of the killed server, as the other reports it to its players. */
+    /** From the kill until the other server's players hear of their room's new host, as the median of those players. */
     failoverMs: async () => {
       await ask("failovers")
+      const killedAtMs = Date.now()
       stop(servers[1].child)
-      await sleep(2_000)
-      return median(await ask("failovers"))
+      await sleep(3_000)
+      const heardAtMs = await ask("failovers")
+      if (heardAtMs.length === 0) throw new Error("No room has changed its host.")
+      return median(heardAtMs) - killedAtMs
     }
   }
 }
@@ -72,18 +76,33 @@ const measure = async ({ read }) => {
 
 const shown = ({ cores, rate }) => `${cores.toFixed(3)} cores (${rate.toFixed(1)} messages a second per player)`
 
-const ratios = []
-for (let round = 0; round < Number(rounds); round++) {
-  const both = await Promise.all([other, at("../../..")].map(start))
-  const [theirs, ours] = await Promise.all(both.map(measure))
-  ratios.push(ours.cores / theirs.cores)
-  console.log(`other ${shown(theirs)}, this ${shown(ours)}, ratio ${ratios.at(-1).toFixed(2)}`)
-  if (hasDatabase) {
+const checkouts = [other, at("../../..")]
+
+/** Each runs one round, and returns the ratio of this checkout to the other. */
+const studies = {
+  cpu: async () => {
+    const [theirs, ours] = await Promise.all((await Promise.all(checkouts.map(start))).map(measure))
+    stopAll()
+    const ratio = ours.cores / theirs.cores
+    console.log(`other ${shown(theirs)}, this ${shown(ours)}, ratio ${ratio.toFixed(2)}`)
+    return ratio
+  },
+  failover: async () => {
+    if (!hasDatabase) throw new Error("A failover needs PostgreSQL.")
     const failoversMs = []
-    // The second failover has the machine more to itself, so the two take turns at going first.
-    for (const index of round % 2 === 0 ? [0, 1] : [1, 0]) failoversMs[index] = await both[index].failoverMs()
-    console.log(`failover: other ${Math.round(failoversMs[0])} ms, this ${Math.round(failoversMs[1])} ms`)
+    for (const checkout of checkouts) {
+      const { failoverMs } = await start(checkout)
+      await sleep(warmUpMs)
+      failoversMs.push(await failoverMs())
+      stopAll()
+    }
+    const [theirs, ours] = failoversMs
+    console.log(`other ${theirs} ms, this ${ours} ms`)
+    return ours / theirs
   }
-  stopAll()
 }
+if (!Object.hasOwn(studies, study)) throw new Error("Name a study: cpu or failover.")
+
+const ratios = []
+for (let round = 0; round < Number(rounds); round++) ratios.push(await studies[study]())
 console.log(`median ratio ${median(ratios).toFixed(2)}`)

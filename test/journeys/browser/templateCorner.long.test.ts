@@ -3,6 +3,7 @@ import { strict as assert } from "node:assert"
 import { join as path } from "node:path"
 import type { Page } from "playwright-core"
 import { describe, expect, test } from "vitest"
+import { printed, runVite } from "../inspector/devProject.ts"
 import { complete } from "../process/commands.ts"
 import { node, program } from "../process/nodes.ts"
 import { isDrawn, join } from "./browsing.ts"
@@ -19,12 +20,13 @@ const smallScreens = [
 const longNames = ["Wolfgang-Wilhelm", "Maximiliane Wurm"] as const
 const pictures = process.env["TEST_PICTURES"]
 
-/** Runs in the page. Returns the texts and controls that the shell's corner overlaps. */
+/** Runs in the page. Returns the texts and controls that the shell's corner or the Network button overlaps. */
 const covered = (): ReadonlyArray<string> => {
-  const corner = document.getElementById("hostless-shell")!.shadowRoot!.querySelectorAll(".toast, .pinned, .notice")
-  const covers = Array.from(corner, (part) => part.getBoundingClientRect())
+  const corner = document.getElementById("hostless-shell")?.shadowRoot!.querySelectorAll(".toast, .pinned, .notice")
+  const parts = [...corner ?? [], ...document.querySelectorAll("body > details")]
+  const covers = parts.map((part) => part.getBoundingClientRect())
   const isCovered = (element: Element, box: DOMRect): boolean => {
-    if (element.closest(".only-heard") !== null) return false
+    if (element.closest(".only-heard, body > details") !== null) return false
     // Whatever is below the end of a scrolling box is out of sight anyway.
     let { bottom } = box
     for (let outer: Element | null = element; outer !== null; outer = outer.parentElement) {
@@ -55,6 +57,18 @@ const covered = (): ReadonlyArray<string> => {
   return found
 }
 
+/** Runs in the page. Returns the pairs of panels that overlap. */
+const overlapping = (): ReadonlyArray<string> => {
+  const panels = Array.from(document.querySelectorAll("body > .panel, #hud > *")).filter((one) => one.checkVisibility())
+  return panels.flatMap((panel, at) => {
+    const box = panel.getBoundingClientRect()
+    return panels.slice(at + 1).filter((other) => {
+      const { bottom, left, right, top } = other.getBoundingClientRect()
+      return left < box.right && right > box.left && top < box.bottom && bottom > box.top
+    }).map((other) => `#${panel.id} overlaps #${other.id}`)
+  })
+}
+
 /** Runs in the page. Returns the controls that are not wholly on the screen, or that something else covers. */
 const outOfReach = (mayScroll: boolean): ReadonlyArray<string> =>
   Array.from(document.querySelectorAll("button, input, select, .paper")).filter((control) => {
@@ -75,7 +89,7 @@ const mayScroll = (name: string): boolean => /-join$|-lobby$|^tick$/.test(name)
 const checkSmallScreens = async (page: Page, name: string): Promise<void> => {
   const before = page.viewportSize()!
   const showNotices = (display: string) =>
-    page.locator(".toasts").evaluate((toasts, to) => toasts.style.display = to, display)
+    page.locator(".toasts").evaluateAll((all, to) => all.forEach((toasts) => toasts.style.display = to), display)
   await showNotices("none")
   const found: Array<string> = []
   for (const { colorScheme, ...size } of smallScreens) {
@@ -83,7 +97,11 @@ const checkSmallScreens = async (page: Page, name: string): Promise<void> => {
     await page.emulateMedia({ colorScheme, reducedMotion: "reduce" })
     await isDrawn(page)
     if (pictures !== undefined) await page.screenshot({ path: path(pictures, `${name}-${size.width}.png`) })
-    const flaws = [...await page.evaluate(covered), ...await page.evaluate(outOfReach, mayScroll(name))]
+    const flaws = [
+      ...await page.evaluate(covered),
+      ...await page.evaluate(overlapping),
+      ...await page.evaluate(outOfReach, mayScroll(name))
+    ]
     found.push(...flaws.map((flaw) => `${name} at ${size.width} px: ${flaw}`))
   }
   expect.soft(found).toEqual([])
@@ -142,6 +160,8 @@ const apps: Readonly<Record<string, (open: (link?: string) => Promise<Page>) => 
     await sitDown(page, longNames[0])
     await page.locator("#scores .self").waitFor()
     await check(page, name)
+    const isScoreCut = await page.locator("#scores .self").evaluate((row) => row.scrollWidth > row.clientWidth)
+    assert.ok(!isScoreCut, "a long name has pushed its score out of sight")
   }])),
   duel: async (open) => {
     const page = await open()
@@ -197,11 +217,34 @@ const apps: Readonly<Record<string, (open: (link?: string) => Promise<Page>) => 
   }
 }
 
+/** The templates that have a Network button in development, and how their first player begins to play. */
+const inDevelopment: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
+  arena: (page) => page.locator("#scores .self").waitFor(),
+  swarm: (page) => page.locator("#scores .self").waitFor(),
+  duel: (page) => press(page, "Easy bot").then(() => page.locator("#pad").waitFor()),
+  cards: async (page) => {
+    await press(page, "Add a bot")
+    await press(page, "Ready")
+    await handOf(page)
+  }
+}
+
 describe.skipIf(findChromium() === null)("the shell's corner (skipped without Chromium)", () => {
   test.each(Object.keys(apps))(
     "covers nothing of %s",
     async (name) => apps[name]!(await siteOf(copyTemplate(name), "./game.ts"))
   )
+
+  test.each(Object.keys(inDevelopment))("has a Network button that covers nothing of %s", async (name) => {
+    const vite = runVite(copyTemplate(name), ["--host", "127.0.0.1", "--port", "0"])
+    const open = await startBrowser()
+    const prepare = (page: Page) => page.setViewportSize(phone)
+    const { page } = await open(await printed(vite, "Local:"), { isPhone: true, prepare })
+    await sitDown(page, longNames[0])
+    await inDevelopment[name]!(page)
+    await page.getByText("Network", { exact: true }).waitFor()
+    await checkSmallScreens(page, `${name}-dev`)
+  })
 
   test("covers nothing of tick", async () => {
     const project = await installTemplate("tick")

@@ -27,7 +27,7 @@ const showScores = ({ players, view }: Arena) => {
     row.style.setProperty("--color", color)
     row.style.setProperty("--share", `${100 * gems / rules.gemsToWin}%`)
     row.append(
-      `${name} ${"★".repeat(Math.min(wins, 5))}`,
+      Object.assign(document.createElement("span"), { textContent: `${name} ${"★".repeat(Math.min(wins, 5))}` }),
       Object.assign(document.createElement("b"), { textContent: `${gems}` })
     )
     return row

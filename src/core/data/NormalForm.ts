@@ -29,6 +29,7 @@ const kinds = {
   event: { schema: "Event", bytesMax: eventBytesMax },
   answer: { schema: "Answer", bytesMax: effectBytesMax },
   "account's data": { schema: "AccountData", bytesMax: accountBytesMax },
+  "saved data": { schema: "Saved", bytesMax: 4_096 },
   "player's choice": { schema: "PlayerOptions", bytesMax: Infinity },
   "timer's argument": { schema: "timer", bytesMax: effectBytesMax },
   "result's data": { schema: "Result", bytesMax: eventBytesMax },

@@ -11,6 +11,8 @@ export const requests = {
   "backup": Schema.Struct({ after }),
   /** The matches that `backup` leaves out, because the running version does not continue them. */
   "backup-set-aside": Schema.Struct({ after: Schema.NullOr(Schema.String) }),
+  "backup-players": Schema.Struct({ after: Schema.NullOr(Schema.String.pipe(Schema.pattern(/^[0-9a-f]{32}$/))) }),
+  "restore-players": Schema.Struct({ players: Schema.Array(Schema.String).pipe(Schema.maxItems(512)) }),
   "stop": Stop.omit("_tag"),
   /** `sample` has the backup's first rooms. With `continues`, the target may have rooms. */
   "check-restore": Schema.Struct({
@@ -37,6 +39,9 @@ export interface BackupPage<Cursor> {
 export interface Answers {
   readonly "backup": BackupPage<RoomId> & { readonly game: string; readonly version: number }
   readonly "backup-set-aside": BackupPage<string>
+  readonly "backup-players": { readonly players: ReadonlyArray<string>; readonly next: string | null }
+  /** The accounts that already have other data. */
+  readonly "restore-players": { readonly taken: ReadonlyArray<string> }
   readonly "stop": { readonly isStopped: boolean }
   readonly "check-restore": object
   readonly "restore": { readonly rooms: ReadonlyArray<{ readonly id: string; readonly result: Restored }> }

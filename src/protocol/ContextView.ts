@@ -13,6 +13,14 @@ export const ContextView = Schema.Struct({
   })),
   /** `seats` are those who may move, or null if that is hidden. `dueTick` is null without a time limit. */
   turn: optional(Schema.Struct({ seats: Schema.NullOr(Schema.Array(SeatId)), dueTick: Schema.NullOr(Count) })),
+  /** Set if the game has a queue. `searching` are the seats that are in it, and `teams` has each seat's team. */
+  queue: optional(Schema.Struct({
+    /** Null in a room that the queue has nothing to do with. */
+    role: Schema.NullOr(Schema.Literal("waiting", "paired")),
+    searching: Schema.Array(SeatId),
+    isRated: Schema.Boolean,
+    teams: Schema.Record({ key: Schema.String, value: Count })
+  })),
   result: Schema.NullOr(MatchEnd),
   lobby: Schema.Unknown
 })

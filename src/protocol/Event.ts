@@ -30,6 +30,8 @@ import { optional } from "./Optional.ts"
 import { MatchResult, Outbox, salt, Settlement } from "./Outbox.ts"
 import { Pause, Placement } from "./Placement.ts"
 import { bytesUpTo } from "./PlainData.ts"
+import { MatchStart, Team } from "./Players.ts"
+import { Lineup, Queue } from "./Queue.ts"
 import { MatchRequest, OpenRooms } from "./QuickMatch.ts"
 import { ReignCause, ReignRef } from "./Reign.ts"
 import { Outages, RoomTime } from "./RoomTime.ts"
@@ -240,7 +242,7 @@ export const Moderated = Schema.TaggedStruct("moderated", { ...numbered, measure
 /** An effect has been handled. */
 const Settled = Schema.TaggedStruct("settled", { ...numbered, ...Settlement.fields })
 
-/** A step of quick match. Only the main room has these. */
+/** A step of quick match. */
 const Matched = Schema.TaggedStruct("matched", { ...numbered, request: MatchRequest })
 
 /** The host's clock, in milliseconds since 1970. It is logged when time has passed without ticks. */
@@ -351,6 +353,8 @@ export const SeatRecord = Schema.Struct({
   aliases,
   profile: Profile,
   options: playerOptions,
+  /** The player's team in the running or the last match. */
+  team: optional(Team),
   node: PeerId,
   /** The tick at which the player went away, or null while the player is present. */
   awaySince: Schema.NullOr(Clock),
@@ -414,6 +418,14 @@ export const RoomSnapshot = Schema.Struct({
   ...announcedFields(),
   /** The rooms that quick match is filling. */
   fillings: optional(OpenRooms),
+  /** Only the main room has it. */
+  queue: optional(Queue),
+  /** Set if the room's players search as one. */
+  isParty: optional(Schema.Literal(true)),
+  /** Set if the queue has opened the room for a match. */
+  lineup: optional(Lineup),
+  /** Set once the players' records have been loaded for a match. */
+  start: optional(MatchStart),
   /** Set if the game has a lifetime or deadlines. */
   time: optional(RoomTime),
   /** The last date in the log, and the tick at which it was logged. A room without `time` counts its date from there. */

@@ -7,6 +7,7 @@ import { Account } from "./Account.ts"
 import { Count, Profile, RoomSecret, SeatId, Seq } from "./Ids.ts"
 import { MatchEnd, RoomOptions } from "./Match.ts"
 import { optional } from "./Optional.ts"
+import { PlayerId, Stakes, Team } from "./Players.ts"
 
 /** The hard limit. A room pauses well before it. */
 export const pendingMax = 1_024
@@ -23,7 +24,9 @@ const participant = {
   seat: SeatId,
   id: Schema.NullOr(Account.fields.id),
   name: Profile.fields.name,
-  bot: Schema.Boolean
+  bot: Schema.Boolean,
+  /** Set if the game's queue has teams. */
+  team: optional(Team)
 }
 const upTo = <A, I>(item: Schema.Schema<A, I>) => Schema.Array(item).pipe(Schema.maxItems(pendingMax))
 
@@ -42,7 +45,9 @@ const origin = { key: EffectKey, seq: Seq, round: Count }
 
 export const Pending = Schema.Union(
   Schema.TaggedStruct("effect", { ...origin, effect: Schema.Unknown }),
-  Schema.TaggedStruct("result", { ...origin, result: MatchResult })
+  Schema.TaggedStruct("result", { ...origin, result: MatchResult, stakes: optional(Stakes) }),
+  /** Asks for the records of the players whose match is about to begin. */
+  Schema.TaggedStruct("load", origin)
 )
 export type Pending = typeof Pending.Type
 
@@ -53,7 +58,7 @@ export const Outbox = Schema.Struct({
   /** Oldest first. */
   pending: upTo(Pending),
   /** The players who have left the running match. They are part of its result. */
-  leavers: upTo(Schema.Struct(participant))
+  leavers: upTo(Schema.Struct({ ...participant, player: optional(PlayerId) }))
 })
 export type Outbox = typeof Outbox.Type
 

@@ -5,11 +5,10 @@
 import { Schema } from "effect"
 import { Count, RoomId, Seq } from "./Ids.ts"
 import { RoomOptions } from "./Match.ts"
+import { queueRequests, RequestId } from "./Queue.ts"
 
 export const openRoomsMax = 1_024
 
-/** The start of the hash that names the player's seat. It is the same at every node, so a repeat is recognised. */
-export const RequestId = Schema.String.pipe(Schema.pattern(/^[0-9a-f]{16}$/))
 const perSeat = <A, I>(item: Schema.Schema<A, I>) => Schema.Array(item).pipe(Schema.maxItems(256))
 
 const occupancy = {
@@ -42,6 +41,7 @@ export const MatchRequest = Schema.Union(
     fresh: RoomId,
     atMs: Count
   }),
-  Schema.TaggedStruct("report", { ...occupancy, atMs: Count })
+  Schema.TaggedStruct("report", { ...occupancy, atMs: Count }),
+  ...queueRequests
 )
 export type MatchRequest = typeof MatchRequest.Type

@@ -5,6 +5,7 @@ import { RoomSnapshot, seatsMax } from "./Event.ts"
 import { Profile, SeatId } from "./Ids.ts"
 import { RoomOptions } from "./Match.ts"
 import { optional } from "./Optional.ts"
+import { PlayerRecord } from "./Players.ts"
 
 const perSeat = <A, I>(item: Schema.Schema<A, I>) => Schema.Array(item).pipe(Schema.maxItems(seatsMax))
 
@@ -18,7 +19,8 @@ export type PlayerRef = typeof PlayerRef.Type
 export const ReservedSeat = Schema.Struct({
   account: Account.fields.id,
   name: optional(Profile.fields.name),
-  data: optional(Schema.Unknown)
+  data: optional(Schema.Unknown),
+  record: optional(PlayerRecord)
 })
 
 export const Create = Schema.TaggedStruct("create", {

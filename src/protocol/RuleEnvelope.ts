@@ -81,6 +81,7 @@ const Facts = Schema.Struct({
     bot: Schema.Boolean,
     away: Schema.Boolean,
     ready: Schema.Boolean,
+    team: added(Schema.Int),
     options: RoomOptions
   }))
 })

@@ -19,6 +19,7 @@ import { Count, Epoch, GroupId, Name, PeerId, Profile, RoomId, SeatId } from "./
 import { listChangesOf } from "./ListChanges.ts"
 import { RoomOptions, Stage } from "./Match.ts"
 import { OwnRoom } from "./OwnRoom.ts"
+import { LeaderboardPage, OwnPlayer } from "./Players.ts"
 import { membersMax, ReignCause } from "./Reign.ts"
 import { ReignMarks } from "./ReignMarks.ts"
 import { Grant } from "./SeatTokens.ts"
@@ -130,6 +131,8 @@ export const Welcome = Schema.TaggedStruct("welcome", {
   saves: Schema.Boolean,
   /** Whether clients must send `sign-in` first. */
   accounts: optional(Schema.Boolean),
+  /** Whether `sign-in` should carry the secret of a guest. */
+  guests: optional(Schema.Boolean),
   /** Whether the node answers `find`. */
   finds: optional(Schema.Boolean)
 })
@@ -223,6 +226,8 @@ const Found = Schema.TaggedStruct("found", {
   result: Schema.Union(
     RoomId,
     Schema.Array(OwnRoom),
+    OwnPlayer,
+    LeaderboardPage,
     Schema.Struct({
       reason: Schema.Union(Refusal, Schema.Literal("busy", "invalid", "unreachable")),
       detail: Schema.String

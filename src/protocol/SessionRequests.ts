@@ -6,6 +6,7 @@ import { NumberedInput, SeatInputs } from "./Input.ts"
 import { inputsPerMessageMax, tokenLengthMax } from "./Limits.ts"
 import { Act, Applicant, RoomOptions } from "./Match.ts"
 import { optional } from "./Optional.ts"
+import { LeaderboardQuery } from "./Players.ts"
 import { Renewal, Retry } from "./SeatTokens.ts"
 import { Subscription } from "./Subscription.ts"
 import { avoidedMax } from "./Unlisted.ts"
@@ -118,7 +119,9 @@ export const AddBot = Schema.TaggedStruct("add-bot", {
  */
 const SignIn = Schema.TaggedStruct("sign-in", {
   token: Schema.NullOr(Schema.String.pipe(Schema.maxLength(tokenLengthMax))),
-  room: Schema.NullOr(RoomId)
+  room: Schema.NullOr(RoomId),
+  /** The secret of the client's guest, if the node admits guests. */
+  guest: optional(Schema.String.pipe(Schema.pattern(/^[0-9a-f]{32}$/)))
 })
 
 /** See `OwnRoomOrder.ts`. */
@@ -126,7 +129,8 @@ export const OwnRoomsAfter = Schema.Struct({ id: Schema.String.pipe(Schema.maxLe
 
 /**
  * Asks for a room to join: an existing one by its name, a new one with a code, or one that quick match chooses. `own` asks
- * for a page of the rooms in which the client's account has a seat.
+ * for a page of the rooms in which the client's account has a seat, `player` for that account's saved data, and `leaderboard`
+ * for a page of one.
  */
 const Find = Schema.TaggedStruct("find", {
   id: Count,
@@ -139,9 +143,11 @@ const Find = Schema.TaggedStruct("find", {
        */
       waits: optional(Schema.Struct({ avoided: Schema.Array(RoomId).pipe(Schema.maxItems(avoidedMax)) }))
     }),
-    Schema.TaggedStruct("unlisted", { options: RoomOptions }),
+    Schema.TaggedStruct("unlisted", { options: RoomOptions, isParty: optional(Schema.Literal(true)) }),
     Schema.TaggedStruct("quick", { options: RoomOptions, token: SeatToken, except: Schema.NullOr(RoomId) }),
-    Schema.TaggedStruct("own", { after: optional(OwnRoomsAfter) })
+    Schema.TaggedStruct("own", { after: optional(OwnRoomsAfter) }),
+    Schema.TaggedStruct("player", {}),
+    Schema.TaggedStruct("leaderboard", LeaderboardQuery.fields)
   )
 })
 

@@ -10,7 +10,9 @@
  * ```
  */
 export { type Refusal, refuse } from "../core/data/Refusal.ts"
+export type { Leaderboard, LeaderboardEntry } from "../protocol/Leaderboard.ts"
 export type { RecordingInfo, RecordingOptions } from "../protocol/RecordingInfo.ts"
+export type { LeaderboardOptions, PlayerData, PlayersClient } from "../services/backend/PlayersClient.ts"
 export { type RoomsClient, RoomsFailure } from "../services/backend/RoomsClient.ts"
 export {
   defineServer,
@@ -38,9 +40,11 @@ export type {
   RoomStatus,
   SendOptions
 } from "../services/clients/BackendCalls.ts"
+export type { GuestOptions } from "../services/clients/Players.ts"
 export type { MatchResult } from "../services/host/EffectHandler.ts"
 export type { RuleFailure } from "../services/host/RuleErrors.ts"
 export type { Withdrawal } from "../services/host/UndoHandler.ts"
+export type { Caller, RouteContext } from "../services/http/Routes.ts"
 export { connectRooms, type ConnectRoomsOptions } from "./ConnectRooms.ts"
 export { jwtAuth } from "./JwtAuth.ts"
 export type { JwtClaims, JwtOptions } from "./JwtOptions.ts"

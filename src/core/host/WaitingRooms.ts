@@ -3,11 +3,12 @@
  * room's list, so a move needs no event of its own. A player whom the other room refuses searches again.
  */
 import type { SeatRecord } from "../../protocol/Event.ts"
-import type { RoomId, SeatId, TokenHash } from "../../protocol/Ids.ts"
+import type { RoomId, SeatId } from "../../protocol/Ids.ts"
 import type { OwnRoom } from "../../protocol/OwnRoom.ts"
 import type { OpenRoom } from "../../protocol/QuickMatch.ts"
 import { isQuickRoom } from "../../protocol/Unlisted.ts"
 import * as Match from "../room/Match.ts"
+import { idOf } from "../room/queue/Lineups.ts"
 import { areEqual, reservedForMs } from "../room/QuickMatch.ts"
 import type { RoomState } from "../room/Room.ts"
 import type { AnyRules } from "../room/Rules.ts"
@@ -31,8 +32,6 @@ export interface Move {
   /** The move goes against the usual direction. A client does that only once, or it could go back and forth. */
   readonly isYielding: boolean
 }
-
-export const idOf = (tokenHash: TokenHash): string => tokenHash.slice(0, 16)
 
 /** Whether the player's search is over. A game without matches begins with anybody's first move. */
 export const hasBegun = ({ match, receipts, seats }: RoomState, seat: SeatId): boolean =>

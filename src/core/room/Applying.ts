@@ -5,8 +5,10 @@ import { asStored } from "../data/StoredForm.ts"
 import { isFinished, isUnclaimed } from "./BackendRecord.ts"
 import type { Command } from "./Commands.ts"
 import { type Around, reconnectSeconds } from "./Match.ts"
+import * as Lineups from "./queue/Lineups.ts"
 import { ruleReturns } from "./RuleReturns.ts"
 import type { AnyRules, RuleCall, Transition } from "./Rules.ts"
+import { isLoading } from "./Stakes.ts"
 import { turnBegun } from "./Turns.ts"
 
 export interface Applying extends RoomState {
@@ -69,5 +71,6 @@ export const around = (rules: AnyRules, state: RoomState): Around => ({
   // The first match waits for everybody whom the backend has given a seat.
   playersMin: state.match?.round === 0 && state.seats.some(isUnclaimed)
     ? Infinity
-    : rules.match?.players(state.options).min ?? 1
+    : Lineups.playersMin(rules, state) ?? rules.match?.players(state.options).min ?? 1,
+  isLoading: isLoading(state)
 })

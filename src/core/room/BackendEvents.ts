@@ -15,6 +15,7 @@ import * as Match from "./Match.ts"
 import * as Outbox from "./Outbox.ts"
 import * as Players from "./Players.ts"
 import type { AnyRules } from "./Rules.ts"
+import { hasRecords } from "./Stakes.ts"
 
 // -------------------------------------------------------------------- erasing an account
 
@@ -110,7 +111,7 @@ export const imported = (rules: AnyRules, empty: RoomState, bytes: Uint8Array): 
   const stored = readSnapshot(bytes)
   if (stored === null) throw new TypeError("The imported room cannot be decoded.")
   const { backend, banned, barredAliases, clock, former, game, match, moderation, nextSeat, options, outbox } = stored
-  const { receipts, restarts, secret, suspended, time } = stored
+  const { isParty, lineup, receipts, restarts, secret, start, suspended, time } = stored
   const { seq } = empty
   const state: RoomState = {
     ...empty,
@@ -131,6 +132,9 @@ export const imported = (rules: AnyRules, empty: RoomState, bytes: Uint8Array): 
     ...(banned && { banned }),
     ...(barredAliases && { barredAliases }),
     ...(former && { former }),
+    ...(isParty && { isParty }),
+    ...(lineup && { lineup }),
+    ...(start && { start }),
     ...(moderation && { moderation: { ...moderation, last: null } }),
     ...(outbox && { outbox: { ...outbox, pending: outbox.pending.map((one) => ({ ...one, seq })) } }),
     ...(receipts && { receipts: { kept: receipts.kept.map((one) => ({ ...one, seq })), forgottenUpTo: seq } }),
@@ -169,7 +173,9 @@ export const finished = (before: RoomState, { call, result }: EventOf<"finished"
   const { options: _o, players: _p, ...end } = result
   const { round } = end
   const state = {
-    ...match === null ? before : Outbox.withResult(before, result),
+    ...match === null && (!hasRecords(before) || Outbox.hasResult(before))
+      ? before :
+      Outbox.withResult(Outbox.withoutLoad(before), result),
     // If the match has not begun, nobody has joined its game.
     match: match && Match.over(Match.isOn(match) ? match : { ...match, round, players: [] }),
     ...(time && { time: { ...time, deadlineMs: null } })

@@ -29,6 +29,8 @@ export interface Around {
   readonly awaitsUntil: number
   /** The people in a quick match. Once one of them is ready, the others have `idleSeconds` to follow. */
   readonly searchers: ReadonlyArray<SeatId>
+  /** Whether a start still waits for its players' saved data. */
+  readonly isLoading?: boolean
 }
 
 export const opened: Match = {
@@ -138,7 +140,7 @@ export const acted = (match: Match, seat: SeatId, act: Act, ballot: number, arou
     case "vote": {
       if (match.stage !== "starting" || ballot !== match.ballot || !match.players.includes(seat)) return match
       const votes = including(match.votes, seat)
-      return votes.length < match.players.length
+      return votes.length < match.players.length || around.isLoading
         ? { ...match, votes }
         : { ...match, stage: "countdown", round: match.round + 1, votes, until: after(around, countdownSeconds) }
     }
@@ -217,6 +219,12 @@ export const ticked = (match: Match, around: Around): Match => {
   if (match.until === null || around.clock < match.until) return match
   switch (match.stage) {
     case "starting":
+      // No player is to blame for a slow storage.
+      if (match.votes.length === match.players.length) {
+        return around.isLoading
+          ? { ...match, until: after(around, voteSeconds) }
+          : considered(aborted(match, []), around)
+      }
       return aborted(match, match.players.filter((seat) => !match.votes.includes(seat)))
     case "countdown":
     case "resuming":

@@ -5,9 +5,13 @@ import type { MatchEnd } from "../../protocol/Match.ts"
 import { type MatchResult, type Outbox, type Pending, pendingMax } from "../../protocol/Outbox.ts"
 import { check } from "../data/ClientValues.ts"
 import { weightOf } from "../data/codec/Weight.ts"
+import { isFinished } from "./BackendRecord.ts"
+import { isEnvelope } from "./context/OwnState.ts"
 import * as Match from "./Match.ts"
 import { endOf, winnersOf } from "./MatchEnds.ts"
+import { withStandInsLeaving } from "./queue/Lineups.ts"
 import type { AnyRules, Outcome } from "./Rules.ts"
+import * as Stakes from "./Stakes.ts"
 
 /** A room pauses at this many waiting effects, or at this weight. The event that fills it may add four times as much. */
 const fullAt = { count: pendingMax / 4, weight: 256 * 1024 }
@@ -31,10 +35,7 @@ export const isPaused = (state: RoomState): boolean => state.closing === true ||
 export const salted = (state: RoomState, salt: string | undefined): RoomState =>
   salt === undefined ? state : { ...state, outbox: { count: 0, pending: [], leavers: [], ...state.outbox, salt } }
 
-type Content = { readonly _tag: "effect"; readonly effect: unknown } | {
-  readonly _tag: "result"
-  readonly result: MatchResult
-}
+type Content = Pending extends infer One ? One extends Pending ? Omit<One, "key" | "round" | "seq"> : never : never
 
 const including = (state: RoomState, outbox: Outbox, content: Content): RoomState => {
   const count = outbox.count + 1
@@ -62,8 +63,12 @@ export const emitted = (rules: AnyRules, state: RoomState, given: unknown): Room
   return state.outbox === undefined ? state : including(state, state.outbox, { _tag: "effect", effect })
 }
 
-const participant = ({ account, profile: { bot, name }, seat }: SeatRecord): Outbox["leavers"][number] => (
-  { seat, id: account?.id ?? null, name, bot: bot === true }
+const participant = ({ account, profile: { bot, name }, seat, team }: SeatRecord): Omit<Participant, "left"> => (
+  { seat, id: account?.id ?? null, name, bot: bot === true, ...team !== undefined && { team } }
+)
+
+const leaver = (record: SeatRecord): Outbox["leavers"][number] => (
+  { ...participant(record), ...record.account?.record && { player: record.account.record.player } }
 )
 
 /** Remembers a player who leaves a running match. */
@@ -72,7 +77,7 @@ export const leaving = <State extends RoomState>(state: State, seat: SeatId): St
   const record = seats.find((one) => one.seat === seat)
   return outbox === undefined || state.match === null || record === undefined
     ? state
-    : { ...state, outbox: { ...outbox, leavers: [...outbox.leavers, participant(record)].slice(-leaversMax) } }
+    : { ...state, outbox: { ...outbox, leavers: [...outbox.leavers, leaver(record)].slice(-leaversMax) } }
 }
 
 type Participant = Omit<MatchResult["players"][number], "score">
@@ -89,7 +94,7 @@ export const participants = (
       const [now, earlier] = [seats, before].map((all) => all.find((one) => one.seat === seat))
       return { ...participant(now ?? earlier!), left: now === undefined }
     }),
-    ...(outbox?.leavers ?? []).map((one) => ({ ...one, left: true }))
+    ...(outbox?.leavers ?? []).map(({ player: _, ...one }) => ({ ...one, left: true }))
   ].sort((a, b) => a.seat - b.seat)
 
 export const resultOf = (
@@ -107,18 +112,48 @@ export const resultOf = (
   return { round, options, ...endOf(winners, end.data), players }
 }
 
-export const withResult = (state: RoomState, result: MatchResult): RoomState =>
-  state.outbox === undefined ? state : including(state, { ...state.outbox, leavers: [] }, { _tag: "result", result })
+export const withResult = (state: RoomState, result: MatchResult, before = state.seats): RoomState => {
+  if (state.outbox === undefined) return state
+  const stakes = Stakes.stakesOf(state, result, before)
+  const content = { _tag: "result", result, ...stakes && { stakes } } as const
+  return including(withStandInsLeaving(state), { ...state.outbox, leavers: [] }, content)
+}
+
+/** Whether the rules have ended the game. */
+export const hasResult = ({ game }: RoomState): boolean => isEnvelope(game) && game.result !== null
+
+/** A game without a lobby has a result only if there are players to settle it for. */
+const concludedWithoutLobby = (rules: AnyRules, before: RoomState, state: RoomState): RoomState => {
+  if (!hasResult(state) || hasResult(before) || isFinished(state) || !Stakes.hasRecords(before)) return state
+  const players = participants(
+    state,
+    [...new Set([...before.seats, ...state.seats].map(({ seat }) => seat))],
+    before.seats
+  )
+  const result = resultOf(players, { options: state.options, round: 1 }, rules.outcome(state.game))
+  return withResult(state, result, before.seats)
+}
+
+export const withoutLoad = (state: RoomState): RoomState =>
+  Stakes.isLoading(state) ? without(state, pendingIn(state).find(Stakes.isLoad)!.key) : state
+
+/** Queues a `load` for each start attempt, and drops that of an attempt which has failed. */
+export const withLoad = ({ remembers }: AnyRules, before: RoomState, state: RoomState): RoomState => {
+  if (state.outbox === undefined) return state
+  if (remembers === undefined || state.match?.stage !== "starting") return withoutLoad(state)
+  return Stakes.needsLoad(before, state) ? including(state, withoutLoad(state).outbox!, { _tag: "load" }) : state
+}
 
 /** Queues the result if the step from `before` has ended a match. */
 export const concluded = (rules: AnyRules, before: RoomState, state: RoomState): RoomState => {
   const { match, options, outbox } = state
+  if (match === null && rules.remembers !== undefined) return concludedWithoutLobby(rules, before, state)
   if (outbox === undefined || match?.stage !== "over" || !Match.isOn(before.match!)) return state
   const players = participants(state, match.players, before.seats)
   const outcome = rules.outcome(state.game)
   // Nobody wins a match that all have left, even if one of them had just won a round.
   const end = outcome.over || state.dated === undefined ? outcome : { ...outcome, winner: null }
-  return withResult(state, resultOf(players, { options, round: match.round }, end))
+  return withResult(state, resultOf(players, { options, round: match.round }, end), before.seats)
 }
 
 export const without = (state: RoomState, key: string): RoomState =>

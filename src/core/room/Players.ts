@@ -1,4 +1,5 @@
 /** Applies the events that concern a room's players: taking and leaving seats, starting a match, and moderation. */
+import type { Account } from "../../protocol/Account.ts"
 import type { EventOf, RoomSnapshot as RoomState, SeatRecord } from "../../protocol/Event.ts"
 import { type SeatId, seatIdMax, type TokenHash } from "../../protocol/Ids.ts"
 import type { Match as MatchRecord } from "../../protocol/Match.ts"
@@ -15,9 +16,11 @@ import * as Match from "./Match.ts"
 import * as Moderation from "./Moderation.ts"
 import * as Outbox from "./Outbox.ts"
 import { mayPause } from "./Pauses.ts"
+import { linedUp, withTeams } from "./queue/Lineups.ts"
 import type { AnyRules } from "./Rules.ts"
 import { hasJoined } from "./Secrets.ts"
 import { seedOf } from "./Seeds.ts"
+import { withSkills } from "./Stakes.ts"
 import { gameBegun } from "./Turns.ts"
 import { isVacant } from "./Vacancies.ts"
 
@@ -53,7 +56,7 @@ const isLate = (rules: AnyRules, { match }: RoomState, seat: SeatId): boolean =>
   rules.match?.lateJoin === true && match !== null && Match.isOn(match) && !match.players.includes(seat)
 
 const joiningLate = (rules: AnyRules, state: Applying, seat: SeatId): Applying =>
-  joining(rules, withMatch(rules, state, (match) => Match.joined(match, seat)), seat)
+  joining(rules, withTeams(rules, withMatch(rules, state, (match) => Match.joined(match, seat))), seat)
 
 /** Adds the player's seat, or replaces the vacant one with its number. */
 export const withRecord = (before: RoomState, event: EventOf<"seated">): RoomState => {
@@ -97,6 +100,10 @@ export const seated = (rules: AnyRules, before: RoomState, event: EventOf<"seate
   return vacant.awaySince === null ? state : back(rules, state, { ...event, _tag: "back" })
 }
 
+/** The seat keeps the record with which its match began. */
+const keepingRecord = (account: Account, before: Account | undefined): Account =>
+  before?.record === undefined ? account : { ...account, record: before.record }
+
 /** A seat that has not joined the game yet brings its account to `join`. */
 export const adopted = (rules: AnyRules, state: RoomState, event: EventOf<"adopted">): Applying => {
   const { account, name, seat, tokenHash } = event
@@ -107,7 +114,7 @@ export const adopted = (rules: AnyRules, state: RoomState, event: EventOf<"adopt
   const next = withSeat(
     withFormer(state, idsOf([guest])),
     seat,
-    () => ({ ...guest, account, aliases, profile, tokenHash })
+    () => ({ ...guest, account: keepingRecord(account, guest.account), aliases, profile, tokenHash })
   )
   return rules.has.onSignIn && hasJoined(state, seat) ? afterCall(rules, next, "onSignIn", seat) : next
 }
@@ -125,7 +132,8 @@ export const returned = (
   { arrival, current, node }: EventOf<"back">
 ): SeatRecord => {
   const token = current ?? (node === record.node ? before : undefined)
-  const player = arrival && { account: arrival.account, profile: { ...record.profile, name: arrival.name } }
+  const player = arrival &&
+    { account: keepingRecord(arrival.account, record.account), profile: { ...record.profile, name: arrival.name } }
   return { ...record, ...player, awaySince: null, node, ...(token !== undefined && { current: token }) }
 }
 
@@ -180,8 +188,11 @@ export const started = (
 export const setUp = (rules: AnyRules, state: Applying): Applying => afterCall(rules, state, "setup")
 
 /** A fresh game for the match that has just been agreed on, with its players. */
-export const begun = (rules: AnyRules, state: Applying): Applying =>
-  setUp(rules, { ...state, ...gameBegun(state), game: initialGame(rules, state, state.options, state.match!.round) })
+export const begun = (rules: AnyRules, before: Applying): Applying => {
+  const state = withSkills(rules, linedUp(rules, before))
+  const game = initialGame(rules, state, state.options, state.match!.round)
+  return setUp(rules, { ...state, ...gameBegun(state), game })
+}
 
 export const acted = (rules: AnyRules, state: RoomState, { act, ballot, seat }: EventOf<"acted">): Applying => {
   const next = withMatch(rules, state, (match, context) => Match.acted(match, seat, act, ballot, context))
@@ -190,6 +201,14 @@ export const acted = (rules: AnyRules, state: RoomState, { act, ballot, seat }: 
   // Whoever has taken a seat during the vote is late already.
   const late = next.seats.filter((one) => one.awaySince === null && isLate(rules, next, one.seat))
   return late.reduce((now, one) => joiningLate(rules, now, one.seat), players)
+}
+
+/** The players' records have arrived. If everybody has voted by now, repeating one vote begins the match. */
+export const loaded = (rules: AnyRules, state: RoomState): Applying => {
+  const { ballot = 0, votes: [seat] = [] } = state.match ?? {}
+  return seat === undefined || state.suspended !== undefined
+    ? state
+    : acted(rules, state, { _tag: "acted", seq: state.seq, seat, act: "vote", ballot })
 }
 
 export const moderated = (rules: AnyRules, state: Applying, measure: Measure): Applying => {

@@ -15,6 +15,7 @@ export const reservedForMs = 10_000
 
 type OpenRooms = ReadonlyArray<OpenRoom>
 type RequestOf<Tag> = Extract<MatchRequest, { readonly _tag: Tag }>
+export type FillRequest = RequestOf<"report" | "reserve">
 
 export const areEqual = (a: RoomOptions, b: RoomOptions): boolean =>
   Object.keys({ ...a, ...b }).every((name) => isEqual(a[name], b[name]))
@@ -23,8 +24,9 @@ const current = (fillings: OpenRooms, atMs: number): OpenRooms =>
   fillings.filter(({ untilMs }) => untilMs > atMs)
     .map((one) => ({ ...one, reserved: one.reserved.filter(({ untilMs }) => untilMs > atMs) }))
 
+/** With a queue, nobody is added to a room in which others wait. */
 const hasVacancy = (rules: AnyRules, one: Pick<OpenRoom, "isOpen" | "options" | "seated">, reserved = 0) =>
-  one.isOpen && one.seated.length + reserved < Seats.limit(rules, one.options)
+  rules.queue === undefined && one.isOpen && one.seated.length + reserved < Seats.limit(rules, one.options)
 
 /** The room in which this request has a reservation or a seat, or null. */
 export const roomOf = (fillings: OpenRooms, { atMs, except, id, options }: RequestOf<"reserve">): RoomId | null =>
@@ -64,7 +66,7 @@ const report = (rules: AnyRules, fillings: OpenRooms, request: RequestOf<"report
 }
 
 /** Whether the request would change anything. Nodes repeat their requests, and several report on the same room. */
-export const matters = (rules: AnyRules, fillings: OpenRooms, request: MatchRequest): boolean => {
+export const matters = (rules: AnyRules, fillings: OpenRooms, request: FillRequest): boolean => {
   if (request._tag === "reserve") return roomOf(fillings, request) === null
   const { atMs, isOpen, options, room, seated, seq } = request
   const known = fillings.find((one) => one.room === room && one.untilMs > atMs)
@@ -74,7 +76,7 @@ export const matters = (rules: AnyRules, fillings: OpenRooms, request: MatchRequ
   return seq >= known.seq && (!isSame || (isWaiting && known.untilMs - atMs < reservedForMs / 2))
 }
 
-export const after = (rules: AnyRules, fillings: OpenRooms, request: MatchRequest): OpenRooms =>
+export const after = (rules: AnyRules, fillings: OpenRooms, request: FillRequest): OpenRooms =>
   request._tag === "reserve"
     ? reserve(rules, current(fillings, request.atMs), request)
     : report(rules, current(fillings, request.atMs), request)

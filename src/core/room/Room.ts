@@ -10,6 +10,7 @@ import {
 } from "../../protocol/Event.ts"
 import type { Clock, SeatId, Seq } from "../../protocol/Ids.ts"
 import type { Match as MatchRecord } from "../../protocol/Match.ts"
+import type { LoadedRecords } from "../../protocol/Players.ts"
 import { compare, equals, type ReignRef } from "../../protocol/Reign.ts"
 import * as StateHash from "../data/StateHash.ts"
 import * as Actions from "./Actions.ts"
@@ -27,11 +28,13 @@ import * as Outbox from "./Outbox.ts"
 import * as Pauses from "./Pauses.ts"
 import * as Placement from "./Placement.ts"
 import * as Players from "./Players.ts"
+import * as Queue from "./queue/Queue.ts"
 import * as QuickMatch from "./QuickMatch.ts"
 import * as RoomTime from "./RoomTime.ts"
 import type { AnyRules, SeatInput, Transition } from "./Rules.ts"
 import { indexOfSeat } from "./Seats.ts"
 import * as Secrets from "./Secrets.ts"
+import { withRecords } from "./Stakes.ts"
 import { noteStep } from "./Stepless.ts"
 import * as Suspended from "./Suspended.ts"
 import { callPublicly } from "./Trail.ts"
@@ -96,7 +99,8 @@ const concluded = (rules: AnyRules, before: RoomState, next: Applying, event: Ev
   if (next.paused !== undefined) return next
   if (next.suspended !== undefined || event._tag === "finished") return next
   const done = next.time === undefined ? completed(rules, next) : completedInTime(rules, before, next, event)
-  return done.closing === true ? done : unlessClosed(Outbox.concluded(rules, before, done))
+  if (done.closing === true) return done
+  return unlessClosed(Outbox.withLoad(rules, before, Outbox.concluded(rules, before, done)))
 }
 
 const toBeClosed = (state: Applying): Applying => ({ ...state, why: "closed" })
@@ -198,6 +202,7 @@ const dispatched = (rules: AnyRules, next: RoomState, event: Exclude<Event, Even
     case "settled":
       return settled(rules, next, event)
     case "matched":
+      if (Queue.isQueueRequest(event.request)) return Queue.after(rules, next, event.request)
       return { ...next, fillings: QuickMatch.after(rules, next.fillings ?? [], event.request) }
     case "ended":
       return ending(next, event.why)
@@ -248,16 +253,22 @@ export const endedByRules = (state: RoomState | null, event: Event): RoomState |
 }
 
 /** A room with waiting effects stays without players until they have been handled, unless its counters have run out. */
-const ending = (state: RoomState, why: EndReason | undefined): RoomState => ({
-  ...withFormer(state, idsOf(state.seats)),
-  ...(why !== undefined && { why }),
-  ...(why !== "numbers" && Outbox.pendingIn(state).length > 0 ? { closing: true, seats: [] } : { ended: true })
-})
+const ending = (before: RoomState, why: EndReason | undefined): RoomState => {
+  const state = Outbox.withoutLoad(before)
+  return {
+    ...withFormer(state, idsOf(state.seats)),
+    ...(why !== undefined && { why }),
+    ...(why !== "numbers" && Outbox.pendingIn(state).length > 0 ? { closing: true, seats: [] } : { ended: true })
+  }
+}
 
 const settled = (rules: AnyRules, before: RoomState, { answer, key }: EventOf<"settled">): Applying => {
   const pending = Outbox.pendingIn(before).find((one) => one.key === key)
   const state = Outbox.without(before, key)
   if (state.closing === true) return ending(state, undefined)
+  if (pending?._tag === "load") {
+    return Players.loaded(rules, withRecords(state, pending, answer.ok ? answer.value as LoadedRecords ?? [] : []))
+  }
   return pending?._tag !== "effect" || pending.round !== (state.match?.round ?? 0) || !rules.has.onAnswer
     ? state
     : state.suspended !== undefined

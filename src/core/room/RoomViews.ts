@@ -8,6 +8,7 @@ import * as Match from "./Match.ts"
 import * as Moderation from "./Moderation.ts"
 import { phaseOf } from "./Phase.ts"
 import { predicts } from "./PredictedRules.ts"
+import { isStandIn } from "./queue/Lineups.ts"
 import type { AnyRules } from "./Rules.ts"
 import * as Secrets from "./Secrets.ts"
 
@@ -75,7 +76,9 @@ const matchView = ({ held: _, ...rest }: MatchRecord): MatchView => rest
 /** Tells the clients of a game without matches that the backend has ended it. */
 const finished = /* @__PURE__ */ matchView({ ...Match.opened, stage: "over", round: 1 })
 
-const seatViews = ({ seats }: RoomState): Record<string, SeatView> =>
+const seatViews = (state: RoomState): Record<string, SeatView> =>
   Object.fromEntries(
-    seats.map(({ awaySince, node, profile, seat }) => [seat, { profile, node, away: awaySince !== null }])
+    state.seats.map((
+      { awaySince, node, profile, seat }
+    ) => [seat, { profile, node, away: awaySince !== null && !isStandIn(state, profile) }])
   )

@@ -64,6 +64,26 @@ export interface MatchRules extends OptionRules {
   readonly lateJoin?: boolean
 }
 
+/** How quick match pairs players. `QueueOptions` explains the members. */
+export interface QueueRules {
+  readonly teams: number | null
+  readonly isRated: boolean
+  readonly botsAfterMs: number | null
+  readonly gap: number
+  readonly gapPerSecond: number
+}
+
+/** What servers remember about a game's players. `SavedRules` explains the members. */
+export interface PlayerRules {
+  readonly Saved: Schema.Schema.AnyNoContext | undefined
+  readonly defaults: unknown
+  readonly migrations: ReadonlyArray<(old: any) => unknown>
+  readonly settle: ((saved: any, result: any, seat: number) => void) | undefined
+  readonly merge: ((saved: any, guest: any) => void) | undefined
+  readonly leaderboards: Readonly<Record<string, (saved: any) => number | null>>
+  readonly isRated: boolean
+}
+
 /** The scores and result of a game. `winner` is set while a win is being shown, and `over` once the game has finished. */
 export interface Outcome extends MatchEnd {
   readonly standings: ReadonlyArray<{ readonly seat: SeatId; readonly score: number; readonly gamesWon: number }>
@@ -131,6 +151,9 @@ export interface Rules {
   /** The options of a game without a lobby. */
   readonly options?: OptionRules
   readonly playerOptions?: OptionRules
+  readonly queue?: QueueRules
+  /** Set if the game has saved data or ratings. */
+  readonly remembers?: PlayerRules
   readonly lifetime?: Lifetime
   readonly absenceMs?: AbsenceTimes
   /** If set, clients receive the state too. */

@@ -82,14 +82,19 @@ export const back = (
   return isThere && record.awaySince !== null ? [event] : []
 }
 
-/** The event that gives an account the guest's seat whose token it has revealed. None if that token is out of date. */
+/** Whether the seat belongs to the guest who has signed in to this account. */
+export const isFormerSeatOf = ({ guest }: Account) => ({ account }: SeatRecord): boolean =>
+  guest !== undefined && account?.id === guest
+
+/** The event that gives an account its former seat, or the guest's seat whose token it has revealed. None if that token is out of date. */
 export const adopt = (
   state: RoomState,
   { profile: { name }, proof, tokenHash }: Taker,
   account: Account
 ): ReadonlyArray<Omit<EventOf<"adopted">, "seq">> | "removed" => {
   if (Moderation.refusalOf(state, tokenHash) === "removed") return "removed"
-  const guest = state.seats.find((record) => isGuestSeat(record) && proves(proof, record))
+  const guest = state.seats.find(isFormerSeatOf(account)) ??
+    state.seats.find((record) => isGuestSeat(record) && proves(proof, record))
   return guest === undefined ? [] : [{ _tag: "adopted", seat: guest.seat, tokenHash, name, account }]
 }
 

@@ -7,10 +7,13 @@ import type { Command } from "../../core/room/Commands.ts"
 import { isTimer } from "../../core/room/context/TimerKeys.ts"
 import { isOpen } from "../../core/room/Match.ts"
 import { endOf } from "../../core/room/MatchEnds.ts"
+import { isWaitingRoom } from "../../core/room/queue/Lineups.ts"
 import { spanMaxMs } from "../../core/room/RoomTime.ts"
 import type { Spectator } from "../../core/room/Rules.ts"
+import { savedOf } from "../../core/room/SavedData.ts"
 import { roundOf, seedOf } from "../../core/room/Seeds.ts"
 import { withoutMover } from "../../core/room/Turns.ts"
+import type { Account } from "../../protocol/Account.ts"
 import type { RoomSnapshot as RoomState } from "../../protocol/Event.ts"
 import type { SeatId } from "../../protocol/Ids.ts"
 import type { RoomOptions, Stage } from "../../protocol/Match.ts"
@@ -32,6 +35,7 @@ import type {
   TurnSettings
 } from "./Context.ts"
 import type { Plan } from "./Plan.ts"
+import { playerRulesOf } from "./PlayerRules.ts"
 import { likely } from "./Spelling.ts"
 import { timersMax, TimerTable } from "./TimerTable.ts"
 
@@ -115,6 +119,9 @@ const optionsOf = (call: string, given: unknown, names: ReadonlyArray<string>): 
     `The last argument of ctx.${call} must be an object with only ${names.join(", ").replace(/, (?=\w+$)/, " and ")}.`
   )
 }
+
+const accountOf = (account: Account | null | undefined): unknown =>
+  account == null ? null : mutableCopy({ id: account.id, data: account.data })
 
 /** Most rules use little of their context, so its parts are made on demand. */
 export class Call {
@@ -219,18 +226,32 @@ export class Call {
   }
 
   account(given: number | null): unknown {
-    const { occasion: { isRepeatable, rule }, room } = this
-    if (room === undefined || (isRepeatable === true && this.plan.predicts)) {
-      throw new TypeError(`With prediction, clients run ${rule}, so it cannot read an account. Do that in join.`)
-    }
+    const room = this.roomFor("an account")
     const seat = given === null && this.isDated ? this.senderFor("account") : given as number
     if (typeof seat === "object" && seat !== null) {
       if (seat.account !== null) this.ask("account", { _tag: "mention", account: seat.account.id })
-      return mutableCopy(seat.account)
+      return accountOf(seat.account)
     }
     const wasTaken = Number.isInteger(seat) && seat >= 1 && seat < room.nextSeat
     if (!wasTaken || !this.isDated) this.player(seat)
-    return mutableCopy(room.seats.find((record) => record.seat === seat)?.account ?? null)
+    return accountOf(room.seats.find((record) => record.seat === seat)?.account)
+  }
+
+  saved(seat: number): unknown {
+    const { remembers } = playerRulesOf(this.plan.form)
+    if (remembers === undefined) throw new TypeError("ctx.saved requires the game to define Saved.")
+    const { seats } = this.roomFor("saved data")
+    this.player(seat)
+    return savedOf(remembers, seats.find((record) => record.seat === seat)?.account?.record?.saved)
+  }
+
+  /** The room, for a rule that no client runs. */
+  private roomFor(secret: string): RoomState {
+    const { occasion: { isRepeatable, rule }, room } = this
+    if (room === undefined || (isRepeatable === true && this.plan.predicts)) {
+      throw new TypeError(`With prediction, clients run ${rule}, so it cannot read ${secret}. Do that in join.`)
+    }
+    return room
   }
 
   get options(): RoomOptions {
@@ -447,6 +468,9 @@ export class Call {
 
   start(seats?: ReadonlyArray<number>): void {
     this.needLobby("start")
+    if (this.room !== undefined && (this.room.lineup ?? isWaitingRoom(playerRulesOf(this.plan.form), this.room))) {
+      this.refuse("The queue starts this match once everybody is ready.")
+    }
     const isChosen = ({ ready, seat }: Player): boolean => seats?.includes(seat) ?? (ready || seat === this.seat)
     const chosen = this.everybody.filter((player) => !player.away && isChosen(player))
     const { min } = this.plan.playersFor(this.facts.options)
@@ -579,6 +603,7 @@ const methods = [
   "next",
   "account",
   "seen",
+  "saved",
   "after",
   "cancel",
   "timeLeft",

@@ -14,6 +14,7 @@ import type { Form } from "./Form.ts"
 import { marksOf, type Run } from "./Marks.ts"
 import { checkForm } from "./Mistakes.ts"
 import { effectSchema, hasTimers, lenientSchema, type Named, pausesWhenAway, type Plan, planOf } from "./Plan.ts"
+import { playerRulesOf } from "./PlayerRules.ts"
 import { Transitions } from "./Transitions.ts"
 import { upgradeOf } from "./Upgrades.ts"
 import { viewRules } from "./Views.ts"
@@ -57,6 +58,7 @@ const factRulesOf = (plan: Plan): FactRules => {
   return {
     tickRate,
     shownTimers: form.shownTimers ?? [],
+    ...playerRulesOf(form),
     ...form.prediction !== undefined && { prediction: form.prediction },
     ...hasLobby && { match: matchOf(plan) },
     ...form.Options && !hasLobby && { options: { Options: effectSchema(form.Options)!, defaults: form.defaults! } },

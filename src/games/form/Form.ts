@@ -1,6 +1,7 @@
 /** The argument of `game`, whose types follow from its schemas. */
 import type { Points } from "../../core/client/smoothing/Smoothing.ts"
 import type { BotContext } from "../../core/host/Bot.ts"
+import type { SettledResult } from "../../core/host/players/Settling.ts"
 import type { AbsenceTimes, Answer, ErasedAccount, Lifetime, RateLimit, SeatInput } from "../../core/room/Rules.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import type { SchemaOf } from "../StandardSchemas.ts"
@@ -86,6 +87,33 @@ export interface RewindOptions<State> {
   readonly snapBeyond?: number
 }
 
+export interface QueueOptions {
+  /** The number of teams, among which `players.max` is divided. @default none: everybody plays for themselves */
+  readonly teams?: number
+  /** Whether players are paired by their ratings, and the queue's matches change those. @default false */
+  readonly rated?: boolean
+  /** After this wait, bots take the seats that remain. @default never */
+  readonly botsAfterMs?: number
+  /** The difference in rating that a player accepts at first. @default 100 */
+  readonly gap?: number
+  /** How fast that difference grows. @default 25 */
+  readonly gapPerSecond?: number
+}
+
+/** The members that keep data about each player from match to match. They need `Saved`, and a server with accounts. */
+export interface SavedRules<Saved> {
+  /** The data of a new player. */
+  readonly savedDefaults?: Frozen<Saved>
+  /** Updates one player's data from a result, in place, and exactly once. */
+  readonly settle?: (saved: Draft<Saved>, result: SettledResult, seat: number) => void
+  /** Adds a guest's data to the account's, in place, if a guest signs in and both have some. @default the account's is used */
+  readonly mergeSaved?: (saved: Draft<Saved>, guest: Saved) => void
+  /** Each returns the data in the next form. Add one whenever old data no longer fits `Saved`, and never remove one. */
+  readonly savedMigrations?: ReadonlyArray<(old: any) => unknown>
+  /** Each returns a player's score, or null to leave them out. The highest score comes first. */
+  readonly leaderboards?: Readonly<Record<string, (saved: Saved) => number | null>>
+}
+
 export interface PlayerCount {
   /** With it, the game has a lobby, and a match starts for all its players at once. Without it, players drop in and out. */
   readonly min?: number
@@ -114,6 +142,8 @@ export interface Settings {
    * @default 10 s in the lobby, and in a match 2 minutes, or 15 s with `step`; with a `lifetime`, its `seatMs`
    */
   readonly absenceMs?: AbsenceTimes
+  /** Lets quick match keep parties together, make teams, pair players by rating and add bots. It requires `players.min`. */
+  readonly queue?: QueueOptions
   /** Whether players can join a match that is under way. @default false */
   readonly lateJoin?: boolean
   /** Whether a match pauses for everyone while a player is away. @default true with `step` and without `lifetime` */
@@ -247,6 +277,7 @@ export interface GameTypes {
   readonly options: unknown
   readonly playerOptions: unknown
   readonly timer: string
+  readonly saved?: unknown
 }
 
 /** How a match has ended. */
@@ -270,6 +301,7 @@ export type MoveCalls<Action, Outcome> = unknown extends Action ? Readonly<Recor
 export interface Form
   extends
     Settings,
+    SavedRules<any>,
     Omit<Rulebook<any, any, any, any, any, any, any, ContextTypes, never>, "defaults" | "playerDefaults">
 {
   readonly players?: PlayerCount | ((options: any) => Required<PlayerCount>)
@@ -297,6 +329,7 @@ export interface Form
   readonly Effect?: SchemaOf<any>
   readonly Answer?: SchemaOf<any>
   readonly AccountData?: SchemaOf<any>
+  readonly Saved?: SchemaOf<any>
   readonly Command?: SchemaOf<any>
   readonly Summary?: SchemaOf<any>
 }

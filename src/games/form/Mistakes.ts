@@ -3,6 +3,7 @@ import { Predicate } from "effect"
 import { actionBytesCeiling, check, fitsExactly } from "../../core/data/ClientValues.ts"
 import { isContainer } from "../../core/data/StateHash.ts"
 import { asStored } from "../../core/data/StoredForm.ts"
+import { ratingBoard } from "../../core/host/players/Settling.ts"
 import { spanMaxMs } from "../../core/room/RoomTime.ts"
 import { optionLimits, playersMax, RoomOptions } from "../../protocol/Match.ts"
 import { turnTimer } from "../../protocol/RuleEnvelope.ts"
@@ -25,6 +26,7 @@ const members: Readonly<Record<keyof Form, Kind>> = {
   Options: "schema",
   PlayerOptions: "schema",
   PrivateView: "schema",
+  Saved: "schema",
   State: "schema",
   Summary: "schema",
   View: "schema",
@@ -41,10 +43,12 @@ const members: Readonly<Record<keyof Form, Kind>> = {
   invariant: "rule",
   join: "rule",
   lateJoin: "other",
+  leaderboards: "other",
   leave: "rule",
   lifetime: "other",
   lobby: "other",
   lobbyView: "rule",
+  mergeSaved: "rule",
   migrations: "other",
   moves: "other",
   name: "other",
@@ -65,10 +69,14 @@ const members: Readonly<Record<keyof Form, Kind>> = {
   prediction: "other",
   prepare: "rule",
   privateView: "rule",
+  queue: "other",
   rateLimit: "other",
   rewind: "other",
   roundWinner: "rule",
+  savedDefaults: "other",
+  savedMigrations: "other",
   scores: "rule",
+  settle: "rule",
   setup: "rule",
   shownTimers: "other",
   startsAfreshAt: "other",
@@ -120,13 +128,20 @@ const requirements: ReadonlyArray<readonly [keyof Form, keyof Form]> = [
   ["onCommand", "Command"],
   ["onAnswer", "Effect"],
   ["Answer", "onAnswer"],
-  ["predictPrivate", "privateView"]
+  ["predictPrivate", "privateView"],
+  ["Saved", "savedDefaults"],
+  ["savedDefaults", "Saved"],
+  ["savedMigrations", "Saved"],
+  ["settle", "Saved"],
+  ["mergeSaved", "Saved"],
+  ["leaderboards", "Saved"]
 ]
 
 const ofMatches: ReadonlyArray<keyof Form> = [
   "lobby",
   "lobbyView",
   "lateJoin",
+  "queue",
   "absence",
   "pauseWhenAway",
   "pauseAllowanceMs",
@@ -140,7 +155,8 @@ const ofTicks: ReadonlyArray<keyof Form> = [
   "Options",
   "PlayerOptions",
   "predictPrivate",
-  "rewind"
+  "rewind",
+  "Saved"
 ]
 
 function* unknownIn(path: string, given: unknown, known: ReadonlyArray<string>): Iterable<string> {
@@ -387,6 +403,39 @@ function* inRateLimit({ rateLimit = false }: Form): Iterable<string> {
   }
 }
 
+function* inSaved({ leaderboards = {}, queue, Saved, savedDefaults, savedMigrations = [] }: Form): Iterable<string> {
+  if (Saved === undefined) return
+  if (!isContainer(savedDefaults)) yield "savedDefaults must be an object or an array"
+  const checked = check("saved data", savedDefaults, effectSchema(Saved))
+  if (typeof checked === "string") yield `savedDefaults is invalid. ${checked}`
+  if (!Array.isArray(savedMigrations) || !savedMigrations.every(Predicate.isFunction)) {
+    yield "savedMigrations must be an array of functions"
+  }
+  if (!Predicate.isRecord(leaderboards)) yield "leaderboards must be an object of functions"
+  for (const [name, scoreOf] of Object.entries(leaderboards)) {
+    if (typeof scoreOf !== "function") yield `leaderboards.${name} must be a function`
+    if (!/^[\w-]{1,64}$/.test(name)) yield `the leaderboard "${name}" needs a name of up to 64 letters, digits, _ and -`
+    if (name === ratingBoard && queue?.rated) yield `a rated queue has its own leaderboard "${name}", so rename yours`
+  }
+}
+
+function* inQueue(form: Form): Iterable<string> {
+  const { bot, defaults = {}, queue } = form
+  if (queue === undefined) return
+  yield* unknownIn("queue", queue, ["teams", "rated", "botsAfterMs", "gap", "gapPerSecond"])
+  const { rated = false, teams, ...numbers } = queue
+  const { max } = planOf(form).playersFor(defaults)
+  if (typeof rated !== "boolean") yield "queue.rated must be true or false"
+  if (teams !== undefined && (!isCountUpTo(teams, max) || teams < 2 || max % teams !== 0)) {
+    yield `queue.teams is ${teams}, but must be at least 2, and divide players.max, which is ${max}`
+  }
+  for (const [name, value = 0] of Object.entries(numbers)) {
+    if (!Number.isFinite(value) || value < 0) yield `queue.${name} is ${value}, but must be a number from 0`
+  }
+  if (queue.botsAfterMs !== undefined && bot === undefined) yield "queue.botsAfterMs requires bot"
+  if (!rated && (queue.gap ?? queue.gapPerSecond) !== undefined) yield "a gap requires queue.rated"
+}
+
 function* inForm(form: Form): Iterable<string> {
   const { moves = {}, ordering, predictMoves, shownTimers = [], timers = {} } = form
   yield* inMembers(form)
@@ -409,6 +458,8 @@ function* inForm(form: Form): Iterable<string> {
   yield* inTurns(form)
   yield* inAbsence(form)
   yield* inRateLimit(form)
+  yield* inQueue(form)
+  yield* inSaved(form)
   if (form.formerRules !== undefined && !Array.isArray(form.formerRules)) yield "formerRules must be an array of games"
   if (![undefined, "tick", "committed"].includes(ordering)) yield `ordering must be "tick" or "committed"`
   if (ordering !== "committed") return

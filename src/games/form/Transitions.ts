@@ -339,6 +339,11 @@ export class Transitions {
     progress.envelope = { ...before, seats, timers, ...before.turn && { turn: withoutMover(before.turn, seat) } }
     this.runFor(progress, "leave", seat)
     progress.stamp(seat, undefined)
+    const teamOf = (one: SeatId): number | undefined => progress.room?.seats.find((record) => record.seat === one)?.team
+    const teams = new Set(seats.map(teamOf))
+    if (seats.length > 1 && teams.size === 1 && !teams.has(undefined) && !teams.has(teamOf(seat))) {
+      progress.use("leave", (call) => call.end({ winners: seats }))
+    }
     if (seats.length === 1 && this.plan.hasLobby && this.plan.playersFor(progress.facts.options).min > 1) {
       progress.use("leave", (call) => call.end({ winner: seats[0]! }))
     }

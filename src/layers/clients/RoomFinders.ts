@@ -1,8 +1,10 @@
 /** `RoomFinder` on a node, and the part of it that a gateway shares. */
 import { Clock, Duration, Effect, Layer, Schedule } from "effect"
 import { emptyRoomMs } from "../../core/host/sequencer/Lifecycle.ts"
-import { hasBegun, idOf, isBlocked, isLingering, isStalled, mayDisband, moveOf } from "../../core/host/WaitingRooms.ts"
+import { hasBegun, isBlocked, isLingering, isStalled, mayDisband, moveOf } from "../../core/host/WaitingRooms.ts"
 import { phaseOf } from "../../core/room/Phase.ts"
+import { idOf } from "../../core/room/queue/Lineups.ts"
+import * as Queue from "../../core/room/queue/Queue.ts"
 import * as QuickMatch from "../../core/room/QuickMatch.ts"
 import type { RoomState } from "../../core/room/Room.ts"
 import * as Seats from "../../core/room/Seats.ts"
@@ -22,6 +24,7 @@ import { Sleeping } from "../../services/storage/Sleeping.ts"
 import { Rooms as CommittedRooms } from "../host/committed/Rooms.ts"
 import { Supervision } from "../host/faults/Supervision.ts"
 import { select } from "../network/queues/Select.ts"
+import * as Queueing from "./Queueing.ts"
 import type { RequestTarget, Rooms } from "./RoomAccess.ts"
 import { hashToken, randomBytes } from "./Tokens.ts"
 
@@ -31,7 +34,7 @@ const reportEveryMs = 100
 const checkViewsEveryMs = 1_000
 const planEveryMs = 250
 
-const reportOf = (game: AnyGame, state: RoomState, atMs: number, hasView: boolean): MatchRequest => ({
+const reportOf = (game: AnyGame, state: RoomState, atMs: number, hasView: boolean): QuickMatch.FillRequest => ({
   _tag: "report",
   room: state.room,
   options: state.options ?? {},
@@ -101,7 +104,8 @@ const makeQuickMatching = Effect.fnUntraced(function*(replica: Rooms, server: Pi
       yield* wake
       const atMs = yield* Clock.currentTimeMillis
       const request = { _tag: "reserve", id, options, except, fresh: createQuickRoom(randomBytes), atMs } as const
-      const room = QuickMatch.roomOf(shown?.fillings ?? [], request)
+      const waitsIn = Queue.roomOf(shown?.queue, id, options, atMs)
+      const room = waitsIn !== null && waitsIn !== except ? waitsIn : QuickMatch.roomOf(shown?.fillings ?? [], request)
       if (room !== null) return room
       if (shown === null || Math.abs(atMs - sentAtMs) < askAgainMs) continue
       sentAtMs = atMs
@@ -138,7 +142,7 @@ const makeQuickMatching = Effect.fnUntraced(function*(replica: Rooms, server: Pi
       return move.to
     }
   })
-  return { betterRoom, reserve, wake }
+  return { betterRoom, reserve, shown: () => shown, wake }
 })
 
 const checkEveryMs = 50
@@ -153,7 +157,9 @@ export const make = Effect.fnUntraced(function*(
     readonly isTaken: RoomFinderService["exists"]
   }
 ) {
-  const { betterRoom, reserve, wake } = yield* makeQuickMatching(replica, server)
+  const game = yield* CurrentGame
+  const { betterRoom, reserve, shown, wake } = yield* makeQuickMatching(replica, server)
+  const queue = Queueing.make({ game, open: rest.open, replica, server, shown, wake })
   const code = Effect.sync(() => roomOfCode(createCode(randomBytes)))
   return RoomFinder.of({
     ...rest,
@@ -161,7 +167,8 @@ export const make = Effect.fnUntraced(function*(
     exists: (room) => Effect.tap(exists(room), (isThere) => isThere && isQuickRoom(room) ? wake : Effect.void),
     unusedCode: Effect.repeat(code, { while: isTaken }),
     quickMatch: reserve,
-    betterRoom
+    betterRoom: game.queue === undefined ? betterRoom : queue.betterRoom,
+    makeParty: queue.makeParty
   })
 })
 

@@ -8,6 +8,7 @@ import { Clock, Effect, Layer } from "effect"
 import { nameOf } from "../../protocol/Ids.ts"
 import { usualPorts } from "../../protocol/Ports.ts"
 import type { AdvertisedPlace } from "../../protocol/Registry.ts"
+import { Accounts } from "../../services/clients/Accounts.ts"
 import { ofServer } from "../../services/clients/Capacity.ts"
 import { Discovery, type Place } from "../../services/Discovery.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
@@ -31,6 +32,7 @@ import * as RunnerEngine from "../cluster/runner/RunnerEngine.ts"
 import * as RunnerPlaces from "../cluster/RunnerPlaces.ts"
 import * as SharedLayers from "../cluster/SharedLayers.ts"
 import * as TrustedKeysStored from "../cluster/TrustedKeysStored.ts"
+import * as PlayersStored from "../host/players/PlayersStored.ts"
 import * as PageOperations from "../http/page/PageOperations.ts"
 import * as PageServerHttp from "../http/page/PageServerHttp.ts"
 import * as WebGatewayHttp from "../http/page/WebGatewayHttp.ts"
@@ -42,6 +44,7 @@ import * as NodeIdentityFixed from "../network/identity/NodeIdentityFixed.ts"
 import * as NodeIdentityFresh from "../network/identity/NodeIdentityFresh.ts"
 import * as PeerLinksTcp from "../network/links/PeerLinksTcp.ts"
 import * as ClusterStoragePostgres from "../storage/postgres/ClusterStoragePostgres.ts"
+import * as PlayerDatabasePostgres from "../storage/postgres/PlayerDatabasePostgres.ts"
 import * as PostgresKeys from "../storage/postgres/PostgresKeys.ts"
 import * as EmbeddedStorage from "./EmbeddedStorage.ts"
 import { statesIn } from "./games/JournalStates.ts"
@@ -147,6 +150,30 @@ const storageOf = (
     )
     : EmbeddedStorage.layer(storage, localOf(bound), newGame)
 
+/** A gateway beside a runner gets that runner's database from its context. */
+const playersOf = ({ cluster = ClusterConfig.defaults.cluster, game, storage }: RunnerOptions | GatewayOptions) =>
+  PlayersStored.layer(
+    game,
+    cluster,
+    Effect.fnUntraced(function*(need) {
+      if (storage !== undefined && "url" in storage) return yield* PlayerDatabasePostgres.make(storage.url)
+      return yield* new StartError({
+        detail: `${need} cannot work on a gateway without the runners' database. Add --storage.`
+      })
+    })
+  )
+
+const warnIfForgetful = ({ name, remembers }: RunnerOptions["game"]) =>
+  Layer.effectDiscard(
+    Effect.flatMap(
+      Accounts,
+      (accounts) =>
+        remembers === undefined || accounts !== null ? Effect.void : Effect.logWarning(
+          `${name} has saved data or ratings, but this server has no accounts, so it saves nothing. Add a server file with guests: true.`
+        )
+    )
+  )
+
 const noPage = HttpServerResponse.text(
   "This is a runner. It serves /alive, /ready, /metrics and /api/status. Players connect to a gateway.\n",
   { status: 404 }
@@ -194,6 +221,8 @@ const runnerAt = (options: RunnerOptions, bound: Place, advertised: AdvertisedPl
     Layer.provide(Monitoring.cluster("runner")),
     Layer.provide(linksOf(bound, [], admitsNobody)),
     Layer.provideMerge(TrustedKeysStored.layer),
+    Layer.provideMerge(playersOf(options)),
+    Layer.provide(warnIfForgetful(options.game)),
     Layer.provide(storageOf(options, bound)),
     labelled,
     Layer.provideMerge(selfOf(options, Layer.effect(NodeIdentity, identity)))
@@ -223,6 +252,7 @@ export const gatewayLayer = (options: GatewayOptions) =>
     Layer.provide(Monitoring.cluster("gateway")),
     Layer.provideMerge(dialling(options)),
     Layer.provide(trustedKeysOf(options)),
+    Layer.provideMerge(playersOf(options)),
     labelled,
     Layer.provideMerge(selfOf(options, NodeIdentityFresh.layer({ name: options.name }))),
     SharedLayers.apart

@@ -103,8 +103,7 @@ const withOriginals = Effect.fnUntraced(
 
 /** `place` is where the runner listens. It chooses among the directories of several earlier runners. See `OtherGames` for `newGame`. */
 export const layer = ({ dataDir: given, thread }: Options, place: Place, newGame?: string) =>
-  Layer.scoped(
-    ClusterStorage,
+  Layer.scopedContext(
     Effect.gen(function*() {
       const dataDir = expandHome(given)
       const game = yield* CurrentGame
@@ -115,10 +114,11 @@ export const layer = ({ dataDir: given, thread }: Options, place: Place, newGame
       if (voters.length > 0 && !existsSync(options.file)) {
         yield* (yield* conversion).convertOwn(voters, name, place, options)
       }
-      const storage = Context.get(yield* Layer.build(ClusterStorageSqlite.layer(options)), ClusterStorage)
+      const services = yield* Layer.build(ClusterStorageSqlite.layer(options))
       for (const voter of yield* votersIn(dataDir, name)) {
         if (voter.convertedAtMs === null) yield* (yield* conversion).settle(voter, options.file)
       }
-      return yield* withOriginals(storage, yield* votersIn(dataDir, name))
+      const storage = yield* withOriginals(Context.get(services, ClusterStorage), yield* votersIn(dataDir, name))
+      return Context.add(services, ClusterStorage, storage)
     })
   )

@@ -27,6 +27,7 @@ import * as Engine from "../engine/Engine.ts"
 import * as EngineCommitted from "../engine/EngineCommitted.ts"
 import * as Shutdown from "../engine/Shutdown.ts"
 import * as TraceKept from "../engine/TraceKept.ts"
+import * as PlayersStored from "../host/players/PlayersStored.ts"
 import * as SleepDiskFiles from "../host/sleeping/SleepDiskFiles.ts"
 import * as PageServerHttp from "../http/page/PageServerHttp.ts"
 import * as PageStoreFile from "../http/page/PageStoreFile.ts"
@@ -43,6 +44,7 @@ import * as PairFile from "./PairFile.ts"
 import * as ProcessMemory from "./ProcessMemory.ts"
 import * as Rehearsal from "./Rehearsal.ts"
 import * as RuleTimeouts from "./RuleTimeouts.ts"
+import { StartError } from "./StartChecks.ts"
 
 export interface Options extends NodeTransport.Options, Pick<ClusterSettings, "guest" | "invitation" | "undoVersion"> {
   readonly game: AnyGame
@@ -298,6 +300,15 @@ const selfOf = (options: Options, capacity = ofPlayer) =>
     ).pipe(Layer.provideMerge(diskHealthOf(options, capacity === ofServer)))
   )
 
+/** Only a dev server gives its nodes a database for the players. */
+const playersOf = ({ game }: HeadlessOptions) =>
+  PlayersStored.layer(game, "dev", (need) =>
+    new StartError({
+      detail:
+        `${need} cannot work in a peer cluster, which has no storage for players. Run "hostless serve" with its ` +
+        "embedded storage, or with PostgreSQL."
+    }))
+
 const pageOf = (options: Options) => PageServerHttp.layer({ ...options, port: options.httpPort })
 
 /**
@@ -318,6 +329,7 @@ const nodeOf = <A, R>(options: Options, gateways: Layer.Layer<A, never, R>, serv
     Layer.provide([membersOf(options), pairingOf(options)]),
     Layer.provide(options.trace === false ? Layer.succeed(MessageTap, null) : Layer.empty),
     Layer.provide(Layer.fresh(TraceKept.tap)),
+    Layer.provide(playersOf(options)),
     Layer.provideMerge(pageOf(options)),
     Layer.provide(options.dataDir === undefined ? Layer.empty : PageStoreFile.layer(options.dataDir)),
     labelled
@@ -351,7 +363,7 @@ export const headlessLayer = (options: HeadlessOptions) =>
     Layer.provideMerge(RoomsOverPort.layer),
     Layer.provideMerge(engineOf(options)),
     Layer.provideMerge(NodeTransport.layer(options)),
-    Layer.provide([membersOf(options), pairingOf(options)]),
+    Layer.provide([membersOf(options), pairingOf(options), playersOf(options)]),
     Layer.provideMerge(selfOf(options))
   )
 

@@ -4,6 +4,7 @@ import type { Drain } from "../../services/cluster/Drain.ts"
 import { TrustedKeys } from "../../services/network/TrustedKeys.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
 import { Supervisor, type SupervisorError } from "../../services/node/Supervisor.ts"
+import { PlayerDatabase } from "../../services/storage/PlayerDatabase.ts"
 import * as OwnRunner from "../cluster/gateway/OwnRunner.ts"
 import { End, OwnLink } from "../cluster/OwnLink.ts"
 import * as PageStoreFile from "../http/page/PageStoreFile.ts"
@@ -35,8 +36,9 @@ export const run = <Services, GatewayError, E, R>(
       ? Layer.empty
       : PageStoreFile.layerBeside(file, EmbeddedStorage.peerId)
     const trusted = Layer.succeed(TrustedKeys, Context.get(services, TrustedKeys))
+    const players = Layer.succeed(PlayerDatabase, Context.get(services, PlayerDatabase))
     yield* use(Context.get(services, Supervisor).failure).pipe(
-      Effect.provide(Layer.provide(gateway, [Layer.succeed(OwnLink, gatewayEnd), keys, trusted])),
+      Effect.provide(Layer.provide(gateway, [Layer.succeed(OwnLink, gatewayEnd), keys, players, trusted])),
       Effect.provide(OwnRunner.from(services) as Context.Context<Drain>)
     )
   }))

@@ -6,6 +6,7 @@ import { setTimeout } from "node:timers/promises"
 import type { AnyGame } from "../../games/Game.ts"
 import * as HookRooms from "../../layers/host/backend/HookRooms.ts"
 import * as ServerFile from "../../layers/host/backend/ServerFile.ts"
+import * as PlayersStored from "../../layers/host/players/PlayersStored.ts"
 import { Mount, type MountPoint, nowhere, take as takeMount } from "../../layers/http/Mount.ts"
 import { schemeOf } from "../../layers/network/sockets/Guarded.ts"
 import * as ClusterNode from "../../layers/node/ClusterNode.ts"
@@ -13,7 +14,9 @@ import { placed } from "../../layers/node/Placement.ts"
 import * as ServerStart from "../../layers/node/ServerStart.ts"
 import * as ShardedServer from "../../layers/node/ShardedServer.ts"
 import { invoke, methodsOver } from "../../services/backend/CallArguments.ts"
+import { type PlayersClient, playersOver } from "../../services/backend/PlayersClient.ts"
 import { type RoomsClient, RoomsFailure } from "../../services/backend/RoomsClient.ts"
+import { Players } from "../../services/clients/Players.ts"
 import { Rooms } from "../../services/clients/Rooms.ts"
 import { PageServer } from "../../services/http/PageServer.ts"
 import { lenientProvider } from "../../services/node/LayerConfig.ts"
@@ -32,17 +35,23 @@ const stopped = (): RoomsFailure =>
 class CallTracker<G extends AnyGame> {
   /** The running node's client. */
   target: RoomsClient | null = null
+  playersTarget: PlayersClient | null = null
   private isClosed = false
   private readonly rejects = new Map<Promise<unknown>, (error: Error) => void>()
 
   readonly rooms: RoomsClient<G> = methodsOver((name, args) =>
-    new Promise((resolve, reject) => {
+    this.track(() => invoke<Promise<unknown>>(this.target!, name, args))
+  )
+  readonly players: PlayersClient<G> = playersOver((use) => this.track(() => use(this.playersTarget!)))
+
+  private track(begin: () => Promise<unknown>): Promise<unknown> {
+    return new Promise((resolve, reject) => {
       if (this.isClosed) throw stopped()
-      const call = invoke<Promise<unknown>>(this.target!, name, args)
+      const call = begin()
       this.rejects.set(call, reject)
       void call.then(resolve, reject).finally(() => this.rejects.delete(call))
     })
-  )
+  }
 
   async close(): Promise<void> {
     this.isClosed = true
@@ -52,7 +61,7 @@ class CallTracker<G extends AnyGame> {
   }
 }
 
-type OnStart = (node: { readonly rooms: RoomsClient; readonly key: string }) => void
+type OnStart = (node: { readonly rooms: RoomsClient; readonly players: PlayersClient; readonly key: string }) => void
 
 /** The app must be able to start while the cluster waits for other processes. */
 const readyWithinMs = 10_000
@@ -63,7 +72,8 @@ const serve = Effect.fnUntraced(function*(onStart: OnStart) {
     Effect.repeat(notReady!, { schedule: Schedule.spaced(50), until: (reason) => reason === null }),
     readyWithinMs
   )
-  onStart({ rooms: yield* HookRooms.clientOf(yield* Rooms), key: (yield* PageServer).key })
+  const players = yield* PlayersStored.clientOf(yield* Players)
+  onStart({ players, rooms: yield* HookRooms.clientOf(yield* Rooms), key: (yield* PageServer).key })
   return yield* Effect.never
 })
 
@@ -116,6 +126,8 @@ const runNode = Effect.fnUntraced(
 /** A game that runs inside your server. */
 export interface Attached<G extends AnyGame = AnyGame> {
   readonly rooms: RoomsClient<G>
+  /** Reads and changes players' saved data, and reads leaderboards. */
+  readonly players: PlayersClient<G>
   /** The `url` for `connect` in your site's pages, such as `/game/#key=…`. Other clients put your origin before it. */
   readonly url: string
   /** Sends the players to other processes, saves the rooms and hands them over. Your server stays open. Idempotent. */
@@ -160,9 +172,10 @@ export const attach = <G extends AnyGame>(
     if (mount === null) throw new TypeError(`The path ${settings.path} overlaps that of another game on this server.`)
 
     const calls = new CallTracker<G>()
-    const fiber = runNode(settings, mount, ({ key, rooms }) => {
+    const fiber = runNode(settings, mount, ({ key, players, rooms }) => {
+      calls.playersTarget = players
       calls.target = rooms
-      resolve({ rooms: calls.rooms, url: `${settings.path}/#key=${key}`, close, closed })
+      resolve({ rooms: calls.rooms, players: calls.players, url: `${settings.path}/#key=${key}`, close, closed })
     }).pipe(
       Effect.provide(loggerOf(settings.log)),
       Effect.withConfigProvider(lenientProvider(ConfigProvider.fromEnv())),

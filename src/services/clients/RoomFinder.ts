@@ -28,6 +28,8 @@ export interface RoomFinderService {
    * begun, and null if it cannot begin there. It never returns if the player loses the seat.
    */
   readonly betterRoom: (room: RoomId, waiter: Waiter) => Effect.Effect<RoomId | null>
+  /** Makes the players of an open room search as one. The game must have a queue. */
+  readonly makeParty: (room: RoomId) => Effect.Effect<void>
   /** Opens the room unless it exists. `options` must be valid. */
   readonly open: (room: RoomId, options: RoomOptions) => Effect.Effect<void, PlacementError>
   /** Keeps a room without players in existence until the scope closes, so that its code stays valid. */

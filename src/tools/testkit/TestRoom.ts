@@ -17,6 +17,7 @@ import { areCounted } from "../../core/room/Pauses.ts"
 import { phaseOf } from "../../core/room/Phase.ts"
 import { playProblem } from "../../core/room/Playable.ts"
 import { playerColors } from "../../core/room/PlayerColors.ts"
+import { idOf } from "../../core/room/queue/Lineups.ts"
 import * as Room from "../../core/room/Room.ts"
 import { type Answer, optionRulesOf } from "../../core/room/Rules.ts"
 import * as Seats from "../../core/room/Seats.ts"
@@ -35,12 +36,15 @@ import { stampOf } from "../../protocol/Stamps.ts"
 import { checkSleep, matching, sleptMsMin, StateGuard, valid, warn } from "./Checks.ts"
 import { replayed } from "./Recorded.ts"
 import { migratedRoom } from "./Saved.ts"
+import { TestPlayers } from "./TestPlayers.ts"
 import type { TestRoom, TestRoomOptions } from "./Types.ts"
 
 const node = PeerId.make("00000000-0000-4000-8000-000000000000")
 const reign = { epoch: Epoch.make(1), host: node }
 const salt = "0".repeat(32)
 const sender = "0".repeat(64) as TokenHash
+
+const tokenHashOf = (seat: number): TokenHash => digest(String(seat)) as TokenHash
 
 type Account = { readonly id: string; readonly data?: unknown }
 
@@ -59,12 +63,14 @@ class LocalRoom {
   private readonly inputs: Array<readonly [seat: SeatId, input: unknown]> = []
   private readonly random: () => number
   private readonly delaysMs = new Map<number, number>()
+  private readonly remembered: TestPlayers | null
   private seq = 1
 
   constructor(private readonly game: AnyGame, given: TestRoomOptions) {
     const { lobby = [], options, playerOptions = [], players = [], recording, saved, seed = 1, start = true } = given
     this.random = Random.source(seed)
     this.guard = new StateGuard(game)
+    this.remembered = game.remembers === undefined ? null : new TestPlayers(game.remembers)
     this.rules = { ...game, run: this.listening }
     if (recording !== undefined) {
       const room = replayed(game, recording)
@@ -89,7 +95,8 @@ class LocalRoom {
     }
     this.startClock()
     if (saved !== undefined) return
-    players.forEach((name, at) => this.join(name, undefined, playerOptions[at]))
+    if (given.queued) this.lineUp(players.length)
+    players.forEach((name, at) => this.seat(name, undefined, playerOptions[at], given.savedData?.[at]))
     for (const [seat, action] of lobby) {
       const reason = this.send(seat, action)
       if (reason !== null) throw new Error(`The lobby has refused a move of seat ${seat}: ${reason}`)
@@ -182,7 +189,46 @@ class LocalRoom {
     return summaryOf(this.game, this.room.game, this.taken(seat).seat)
   }
 
+  saved(seat: number): unknown {
+    return this.storage.saved(seat)
+  }
+
+  rating(seat: number): number {
+    return this.storage.rating(seat)
+  }
+
+  leaderboard(name: string): unknown {
+    return this.storage.leaderboard(name)
+  }
+
+  private get storage(): TestPlayers {
+    if (this.remembered === null) throw new TypeError("This game defines neither Saved nor a rated queue.")
+    return this.remembered
+  }
+
+  /** The players take turns to join the teams, as in a room that they have opened themselves. */
+  private lineUp(count: number): void {
+    const { game: { bot, queue }, room } = this
+    if (queue === undefined) throw new TypeError("queued requires the game to define queue.")
+    const seats = Seats.limit(this.game, room.options)
+    if (count < seats && (count === 0 || bot === undefined || queue.botsAfterMs === null)) {
+      throw new RangeError(`The queue makes matches of ${seats} players. With fewer, it needs botsAfterMs.`)
+    }
+    const parties = Array.from({ length: count }, (_, at) => ({
+      members: [idOf(tokenHashOf(at + 1))],
+      ...queue.teams !== null && { team: at % queue.teams + 1 },
+      from: mainRoom,
+      sinceMs: 0
+    }))
+    this.apply("setup", { _tag: "matched", request: { _tag: "line-up", lineup: { atMs: 0, parties } } })
+    for (let seat = count + 1; seat <= seats; seat++) this.bots.add(seat)
+  }
+
   join(name: string, account?: Account, options?: RoomOptions): number {
+    return this.seat(name, account, options, undefined)
+  }
+
+  private seat(name: string, account: Account | undefined, options: RoomOptions | undefined, saved: unknown): number {
     const { match, nextSeat, seats } = this.room
     if (this.isClosed) throw new RangeError("The room is closed.")
     if (this.isLocked) throw new RangeError("The room is locked.")
@@ -193,7 +239,7 @@ class LocalRoom {
       throw new RangeError("The match has started, and the game has no lateJoin.")
     }
     this.seatedAt.set(nextSeat, this.room.seq + 1)
-    this.apply("join", this.seated(nextSeat, name, account, options))
+    this.apply("join", this.seated(nextSeat, name, account, options, saved))
     return nextSeat
   }
 
@@ -366,14 +412,24 @@ class LocalRoom {
     }
   }
 
-  private seated(seat: number, name: string, given?: Account, options?: RoomOptions): Omit<EventOf<"seated">, "seq"> {
+  private seated(
+    seat: number,
+    name: string,
+    given?: Account,
+    options?: RoomOptions,
+    saved?: unknown
+  ): Omit<EventOf<"seated">, "seq"> {
     const problem = options && playerOptionsProblem(this.game, options)
     if (problem) throw new TypeError(problem)
-    const account = given && { id: given.id, data: valid("account's data", given.data ?? null, this.game.AccountData) }
+    const own = given && { id: given.id, data: valid("account's data", given.data ?? null, this.game.AccountData) }
+    const { id, data } = own ?? { id: `guest:${seat}`, data: null }
+    const account = this.remembered === null && saved === undefined
+      ? own
+      : { id, data, record: this.storage.join(seat, name, id, saved) }
     return {
       _tag: "seated",
       seat: seat as SeatId,
-      tokenHash: digest(String(seat)) as TokenHash,
+      tokenHash: tokenHashOf(seat),
       profile: { name, color: playerColors[(seat - 1) % playerColors.length]! },
       node,
       ...account && { account },
@@ -437,6 +493,10 @@ class LocalRoom {
       this.room.game,
       () => Room.apply(this.rules, this.room, event, reign) as Room.RoomState
     )
+    const pending = pendingIn(this.room).find((one) => one._tag !== "effect")
+    if (this.remembered === null || pending === undefined) return
+    const value = this.remembered.handle(pending, this.room)
+    this.apply(cause, { _tag: "settled", key: pending.key, answer: { ok: true, value } })
   }
 
   private readonly listening: AnyGame["run"] = (...given) => {

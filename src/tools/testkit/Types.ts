@@ -21,6 +21,10 @@ export interface TestRoomOptions {
   readonly lobby?: ReadonlyArray<readonly [seat: number, action: unknown]>
   /** The options that the `players` join with, in their order. */
   readonly playerOptions?: ReadonlyArray<RoomOptions | undefined>
+  /** The saved data that the `players` begin with, in their order. In a game with `Saved`, a player without an account is a guest. */
+  readonly savedData?: ReadonlyArray<unknown>
+  /** Begins the match as the `queue` would: rated if that is, or else with bots in the remaining seats. @default false */
+  readonly queued?: boolean
   /** With false, the room stays in its lobby until `start()`. @default true */
   readonly start?: boolean
   /** Continues a match of an older version through `migrations`. The `players` are in it already, so they do not join. */
@@ -80,6 +84,11 @@ export interface TestRoom<G extends AnyGame> {
   readonly deadlineInMs: number | null
   /** Ends the oldest effect, as the server file would. */
   answer(answer: Answer<NonNullable<G["Answer"]>["Type"]>): void
+  /** The player's saved data. A result is settled as soon as its match ends. */
+  saved(seat: number): G["~types"]["saved"]
+  rating(seat: number): number
+  /** The room's players who have an entry, highest score first. */
+  leaderboard(name: string): ReadonlyArray<{ readonly name: string; readonly score: number }>
   /** What only this seat sees. */
   privateView(seat: number): NonNullable<G["PrivateView"]>["Type"]
   leave(seat: number): void

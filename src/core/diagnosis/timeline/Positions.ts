@@ -33,7 +33,7 @@ export const positionOf = (rules: AnyRules, state: RoomState, looping: Set<strin
       isVacant: isVacant(record),
       privateView: rules.privateView ? viewOf("privateView", () => privateView(rules, state, record.seat)) : null
     })),
-    effects: (paused?.waiting ?? pendingIn(state))
+    effects: (paused?.waiting ?? pendingIn(state)).filter((one) => one._tag !== "load")
       .map((one) => ({ key: one.key, ...one._tag === "effect" ? { effect: one.effect } : { result: one.result } })),
     deadlineInMs: time?.deadlineMs == null ? null : Math.max(0, Math.round(time.deadlineMs - time.elapsedMs)),
     problems: [...problems]

@@ -60,7 +60,7 @@ const seatsOf = (
   { seats }: ChangeOf<"create">
 ): ReadonlyArray<Reserved> | ChangeAnswer => {
   const reserved: Array<Reserved> = []
-  for (const [at, { account: id, data, name = placeholderName(at + 1) }] of seats.entries()) {
+  for (const [at, { account: id, data, name = placeholderName(at + 1), record }] of seats.entries()) {
     if (!isStableId(id)) return rejected("invalid", "The account's id is not valid Unicode.", `seats.${at}.account`)
     if (reserved.some(({ account }) => account.id === id)) {
       return rejected("invalid", "An account can have only one seat in a room.", `seats.${at}.account`)
@@ -70,7 +70,7 @@ const seatsOf = (
       const detail = checked === lacksData ? "The game's AccountData schema requires data for each seat." : checked
       return rejected("invalid", detail, `seats.${at}.data`)
     }
-    const account = { id, data: checked.value }
+    const account = { id, data: checked.value, ...record && { record } }
     const profile = { name: Boundary.playerName(name), color: playerColors[at % playerColors.length]! }
     reserved.push({ account, profile, tokenHash: hashToken(tokenOfAccount(account)) })
   }
@@ -96,7 +96,8 @@ const create = (
   atMs: number
 ): Decided => {
   const { isOpen = false, isWatchable, options: given = {}, start = false } = change
-  const created = hash([given, change.seats, isOpen, start, ...isWatchable ? [isWatchable] : []])
+  const asked = change.seats.map(({ record: _, ...seat }) => seat)
+  const created = hash([given, asked, isOpen, start, ...isWatchable ? [isWatchable] : []])
   if (!("seeds" in target)) return target.backend?.created === created ? repeated : taken
   const options = optionsOf(rules, given)
   if (typeof options === "string") return rejected("invalid", options, "options")

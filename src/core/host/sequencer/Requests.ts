@@ -13,6 +13,8 @@ import { admits, isFinished } from "../../room/BackendRecord.ts"
 import * as Match from "../../room/Match.ts"
 import * as Moderation from "../../room/Moderation.ts"
 import * as Outbox from "../../room/Outbox.ts"
+import * as Lineups from "../../room/queue/Lineups.ts"
+import * as Queue from "../../room/queue/Queue.ts"
 import * as QuickMatch from "../../room/QuickMatch.ts"
 import type { Draft, RoomState } from "../../room/Room.ts"
 import type { AnyRules } from "../../room/Rules.ts"
@@ -62,9 +64,11 @@ export const seatingBy = (awayMs: AwayMs): Seating => (rules, state, taker) => {
   }
   // A newcomer waits until the room resumes.
   if (state.suspended !== undefined) return []
-  if (account !== undefined && proof !== undefined) return Seats.adopt(state, taker, account)
+  if (account !== undefined && (proof !== undefined || state.seats.some(Seats.isFormerSeatOf(account)))) {
+    return Seats.adopt(state, taker, account)
+  }
   if (!Seats.admits(rules, state.match)) return "started"
-  return Seats.fresh(
+  return Lineups.refusalOf(rules, state, taker) ?? Seats.fresh(
     state,
     taker,
     Seats.limit(rules, state.options),
@@ -119,7 +123,9 @@ export const decide = (
   if (Outbox.isFull(state) && (request._tag === "actions" || request._tag === "act")) return []
   switch (request._tag) {
     case "match":
-      return QuickMatch.matters(rules, state.fillings ?? [], request.request)
+      return (Queue.isQueueRequest(request.request)
+          ? Queue.matters(rules, state, request.request)
+          : QuickMatch.matters(rules, state.fillings ?? [], request.request))
         ? [{ _tag: "matched", request: request.request }]
         : []
     case "take-seat":

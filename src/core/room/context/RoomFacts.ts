@@ -6,12 +6,14 @@ import { type Envelope, type Facts, type Timer, type Turn, turnTimer } from "../
 import { isSame } from "../../data/Same.ts"
 import { isFinished } from "../BackendRecord.ts"
 import { endIn } from "../MatchEnds.ts"
+import { isStandIn, isWaitingRoom, searchersIn } from "../queue/Lineups.ts"
 import { type AnyRules, optionRulesOf } from "../Rules.ts"
+import { isRated } from "../Stakes.ts"
 import { moversOf, turnIn } from "../Turns.ts"
 
 export type FactRules = Pick<
   AnyRules,
-  "match" | "options" | "playerOptions" | "prediction" | "shownTimers" | "tickRate"
+  "match" | "options" | "playerOptions" | "prediction" | "queue" | "shownTimers" | "tickRate"
 >
 
 /** Most calls of a rule read few facts, so they are computed on demand. */
@@ -47,13 +49,14 @@ export class RoomFacts implements Facts {
 
   get players(): Facts["players"] {
     const { match, moderation, seats } = this.room
-    return seats.map(({ awaySince, options, profile: { bot = false, color, name }, seat }) => ({
+    return seats.map(({ awaySince, options, profile: { bot = false, color, name }, seat, team }) => ({
       seat,
       name,
       color,
       bot,
-      away: awaySince !== null || moderation?.muted.includes(seat) === true,
+      away: (awaySince !== null && !isStandIn(this.room, { bot })) || moderation?.muted.includes(seat) === true,
       ready: match?.ready.includes(seat) === true,
+      ...team !== undefined && { team },
       options: { ...this.rules.playerOptions?.defaults, ...options }
     })).sort((a, b) => a.seat - b.seat)
   }
@@ -93,6 +96,13 @@ const turnView = (turn: Turn, tickRate: number, room: RoomState): NonNullable<Co
   return { seats: turn.isHidden ? null : moversOf(turn), dueTick: timer ? dueTickOf(timer, tickRate, room) : null }
 }
 
+const queueView = (rules: FactRules, room: RoomState): NonNullable<ContextView["queue"]> => ({
+  role: isWaitingRoom(rules, room) ? "waiting" : room.lineup === undefined ? null : "paired",
+  searching: searchersIn(rules, room),
+  isRated: isRated(room),
+  teams: Object.fromEntries(room.seats.flatMap(({ seat, team }) => team === undefined ? [] : [[seat, team]]))
+})
+
 export const contextView = (
   rules: FactRules & Pick<AnyRules, "has" | "outcome">,
   room: RoomState
@@ -102,10 +112,11 @@ export const contextView = (
   const turn = turnIn(rules, room)
   const result = endIn(outcome, room)
   const { lobby } = room.game as Envelope
-  if (timers.length === 0 && turn === undefined && result === null && lobby === null) return noContext
+  if (timers.length === 0 && turn === undefined && result === null && lobby === null && !rules.queue) return noContext
   return {
     timers: timers.map((timer) => ({ name: timer.name, key: timer.key, dueTick: dueTickOf(timer, tickRate, room) })),
     ...turn && { turn: turnView(turn, tickRate, room) },
+    ...rules.queue && { queue: queueView(rules, room) },
     result,
     lobby
   }

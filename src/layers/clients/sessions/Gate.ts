@@ -7,7 +7,7 @@ import type { AddressQuotas } from "./AddressQuotas.ts"
 import type { ClientSession } from "./ClientSession.ts"
 
 export interface Gate {
-  readonly offers: Pick<typeof Welcome.Type, "accounts" | "finds">
+  readonly offers: Pick<typeof Welcome.Type, "accounts" | "finds" | "guests">
   /** Calls `handle` now, later or never. */
   readonly pass: (
     session: ClientSession,

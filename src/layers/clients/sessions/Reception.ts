@@ -9,6 +9,7 @@ import type { ClientMessage } from "../../../protocol/Session.ts"
 import { codeOfRoom, isUnlisted } from "../../../protocol/Unlisted.ts"
 import { Accounts } from "../../../services/clients/Accounts.ts"
 import { SeatError } from "../../../services/clients/GameClient.ts"
+import { Guests } from "../../../services/clients/Players.ts"
 import { RoomFinder } from "../../../services/clients/RoomFinder.ts"
 import { ServedClient } from "../../../services/clients/ServedClient.ts"
 import { runner } from "../../../services/node/Supervisor.ts"
@@ -42,6 +43,7 @@ interface Visitor {
 
 export const make: GateMaker = Effect.fnUntraced(function*(context) {
   const accounts = yield* Accounts
+  const guests = yield* Guests
   const { runners } = yield* ServedClient
   const finder = Option.getOrNull(yield* Effect.serviceOption(RoomFinder))
   const signIns = accounts && (yield* SignIns.make(accounts, context))
@@ -129,7 +131,7 @@ export const make: GateMaker = Effect.fnUntraced(function*(context) {
   }
 
   return {
-    offers: { ...(signIns && { accounts: true }), ...(finding && { finds: true }) },
+    offers: { ...(signIns && { accounts: true }), ...(guests && { guests: true }), ...(finding && { finds: true }) },
     pass: (session, message, handle) => {
       if (!requests.has(message._tag)) return handle(session, message)
       // The connection may close right after a `leave`, while a token is still being checked.

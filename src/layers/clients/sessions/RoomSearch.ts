@@ -1,18 +1,22 @@
 /** Answers clients that look for a room, and limits how fast a player can guess the codes of unlisted ones. */
-import { Duration, Effect, Option } from "effect"
+import { Clock, Duration, Effect, Option } from "effect"
 import * as Boundary from "../../../core/host/sequencer/Boundary.ts"
 import { isCorrespondence, isLive } from "../../../core/host/WaitingRooms.ts"
+import { SourceBuckets } from "../../../core/network/admission/SourceBuckets.ts"
 import { optionRulesOf } from "../../../core/room/Rules.ts"
-import { tokenOfAccount } from "../../../core/room/SeatTokens.ts"
+import { isGuest, tokenOfAccount } from "../../../core/room/SeatTokens.ts"
 import { mainRoom, type RoomId } from "../../../protocol/Ids.ts"
 import type { RoomOptions } from "../../../protocol/Match.ts"
-import type { OwnRoomCursor } from "../../../protocol/OwnRoomOrder.ts"
+import type { OwnRoom } from "../../../protocol/OwnRoom.ts"
+import { compareOwnRooms, cursorOf, type OwnRoomCursor, ownRoomsMax } from "../../../protocol/OwnRoomOrder.ts"
 import type { ClientMessage, NodeMessage } from "../../../protocol/Session.ts"
 import type { Refusal } from "../../../protocol/Subscription.ts"
 import { codeOfRoom, isQuickRoom } from "../../../protocol/Unlisted.ts"
 import { SeatError } from "../../../services/clients/GameClient.ts"
 import { OwnRooms } from "../../../services/clients/OwnRooms.ts"
+import { notRemembered, Players } from "../../../services/clients/Players.ts"
 import type { RoomFinderService } from "../../../services/clients/RoomFinder.ts"
+import type { RoomsError } from "../../../services/clients/RoomsError.ts"
 import { ServedClient } from "../../../services/clients/ServedClient.ts"
 import type { PlacementError } from "../../../services/cluster/RoomPlacement.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
@@ -25,6 +29,8 @@ type Result = Extract<NodeMessage, { readonly _tag: "found" }>["result"]
 type Problem = Extract<Result, { readonly reason: string }>
 
 const askAgainMs = 1_000
+/** For each address. A classroom reads its leaderboards all at once. */
+const reads = { perSecond: 20, burst: 200 }
 
 const tooMany: Problem = {
   reason: "busy",
@@ -35,6 +41,12 @@ const noAccounts: Problem = {
   reason: "invalid",
   detail: "Listing a player's rooms needs accounts, but the server file has no onAuth."
 }
+const noQueue: Problem = { reason: "invalid", detail: "A party needs a game with a queue." }
+const tooManyReads: Problem = {
+  reason: "busy",
+  detail: "Too many requests have come from your network. Wait a moment."
+}
+const notRead: Problem = { reason: "busy", detail: "The server cannot read its players' data now. Try again." }
 const stalled: Problem = { reason: "no-room", detail: "The other players of this room are away." }
 const noList: Problem = { reason: "invalid", detail: "This server cannot list a player's rooms." }
 
@@ -53,6 +65,10 @@ const problemOf = ({ detail, reason }: PlacementError | SeatError): Problem => (
 
 const isPassing = ({ reason }: Problem): boolean => reason === "busy" || reason === "unreachable"
 
+const firstPageOf = (lists: ReadonlyArray<ReadonlyArray<OwnRoom>>): ReadonlyArray<OwnRoom> =>
+  [...new Map(lists.flat().reverse().map((one) => [one.room, one])).values()]
+    .sort((a, b) => compareOwnRooms(cursorOf(a), cursorOf(b))).slice(0, ownRoomsMax)
+
 /** For a problem of `existing` that is not passing. */
 const seatErrorOf = ({ detail, reason }: Problem): SeatError =>
   new SeatError(reason === "no-room" ? { reason } : { reason: reason as Refusal, explanation: detail })
@@ -61,6 +77,33 @@ export const make = Effect.fnUntraced(function*(finder: RoomFinderService, quota
   const game = yield* CurrentGame
   const gameClient = yield* ServedClient
   const ownRooms = Option.getOrNull(yield* Effect.serviceOption(OwnRooms))
+  const players = game.remembers === undefined ? null : yield* Players
+  const readers = new SourceBuckets(reads.perSecond, reads.burst)
+
+  /** The account comes from the session, so a client cannot ask for another's data. */
+  const remembered = Effect.fnUntraced(
+    function*(
+      { access, source }: ClientSession,
+      wanted: Extract<Find["wanted"], { readonly _tag: "leaderboard" | "player" }>
+    ): Effect.fn.Return<Result, Problem | RoomsError> {
+      if (access === null || players === null) return { reason: "invalid", detail: notRemembered }
+      if (!source.isHere && !readers.take(source.name, 1, yield* Clock.currentTimeMillis)) return tooManyReads
+      const { id } = access.account
+      if (wanted._tag === "leaderboard") {
+        const { after, around, board, limit } = wanted
+        return yield* players.leaderboard(board, { after, around: around ? id : undefined, limit }, id)
+      }
+      const data = yield* players.read(id)
+      return data === null ? notRead : { ...data, isGuest: isGuest(access.account) }
+    },
+    Effect.catchTag("RoomsError", ({ detail, reason }): Effect.Effect<Problem> =>
+      reason === "invalid"
+        ? Effect.succeed({ reason, detail })
+        : Effect.as(
+          Effect.annotateLogs(Effect.logWarning("reading players' data failed"), { reason: detail }),
+          notRead
+        ))
+  )
 
   /** A guess is paid for in advance, because a client need not wait for its answer. */
   const existing = Effect.fnUntraced(function*({ source }: ClientSession, room: RoomId) {
@@ -87,7 +130,14 @@ export const make = Effect.fnUntraced(function*(finder: RoomFinderService, quota
       ? Effect.fail(noAccounts)
       : ownRooms === null
       ? Effect.fail(noList)
-      : Effect.mapError(ownRooms.of(access.account.id, after), problemOf)
+      : Effect.mapBoth(
+        // The account takes over its guest's seat when it enters the room.
+        Effect.forEach(
+          [access.account.id, ...access.account.guest === undefined ? [] : [access.account.guest]],
+          (id) => ownRooms.of(id, after)
+        ),
+        { onSuccess: (lists) => lists.length === 1 ? lists[0]! : firstPageOf(lists), onFailure: problemOf }
+      )
 
   const liveMatch = ({ access }: ClientSession, except: RoomId | null): Effect.Effect<RoomId | null, Problem> =>
     access === null || ownRooms === null || isCorrespondence(game)
@@ -104,14 +154,20 @@ export const make = Effect.fnUntraced(function*(finder: RoomFinderService, quota
 
   const roomFor = (session: ClientSession, wanted: Find["wanted"]): Effect.Effect<Result, Problem> => {
     if (wanted._tag === "own") return own(session, wanted.after)
+    if (wanted._tag === "player" || wanted._tag === "leaderboard") return remembered(session, wanted)
     if (wanted._tag === "existing") {
       const { room, waits } = wanted
-      return waits !== undefined && isQuickRoom(room) ? better(session, room, waits.avoided) : existing(session, room)
+      const mayWait = isQuickRoom(room) || (game.queue !== undefined && session.room === room)
+      return waits !== undefined && mayWait ? better(session, room, waits.avoided) : existing(session, room)
     }
     const options = Boundary.options(game, { ...optionRulesOf(game)?.defaults, ...wanted.options })
     if (options === null) return Effect.fail(badOptions)
     const open = (room: RoomId) => opened(session, room, options)
-    if (wanted._tag === "unlisted") return Effect.flatMap(Effect.mapError(finder.unusedCode, problemOf), open)
+    if (wanted._tag === "unlisted") {
+      const created = Effect.flatMap(Effect.mapError(finder.unusedCode, problemOf), open)
+      if (wanted.isParty === undefined) return created
+      return game.queue === undefined ? Effect.fail(noQueue) : Effect.tap(created, finder.makeParty)
+    }
     const token = session.access === null ? wanted.token : tokenOfAccount(session.access.account)
     const search = Effect.flatMap(unlessBarred(finder.quickMatch(token, options, wanted.except)), open)
     return Effect.filterOrElse(unlessBarred(liveMatch(session, wanted.except)), (live) => live !== null, () => search)

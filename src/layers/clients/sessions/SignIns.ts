@@ -1,41 +1,38 @@
 /** Checks clients' tokens with `Accounts`, and takes their access away when a token expires. */
-import { Data, Effect } from "effect"
+import { Effect } from "effect"
 import { loggable } from "../../../core/data/text/Thrown.ts"
-import { lacksData, renewInMs, verified } from "../../../core/host/SignIn.ts"
+import { lacksData, renewInMs } from "../../../core/host/SignIn.ts"
 import type { Holder } from "../../../core/network/admission/Allowances.ts"
 import { LogLimiter } from "../../../core/network/admission/LogLimiter.ts"
 import type { ClientMessage } from "../../../protocol/Session.ts"
 import { groundsIn, withGrounds } from "../../../services/backend/Grounds.ts"
 import { type AccountsService, AuthError } from "../../../services/clients/Accounts.ts"
-import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { paced } from "../../../services/node/Activity.ts"
 import { supervised } from "../../../services/node/Supervisor.ts"
 import * as HookErrors from "../../host/backend/HookErrors.ts"
+import * as Identification from "../../host/players/Identification.ts"
+import { Obstacle } from "../../host/players/Identification.ts"
 import { type ClientSession, encode } from "./ClientSession.ts"
 import type { GateContext } from "./Gate.ts"
 
 type SignIn = Extract<ClientMessage, { readonly _tag: "sign-in" }>
 
-const answerWithinMs = 10_000
 const signsInWithinMs = 30_000
 /** Closing at once could discard the refusal on its way to the client. */
 const closeAfterMs = 500
 const expiryCheckEveryMs = 500
 const reasonLengthMax = 256
 
-const failed = (detail: string): AuthError => new AuthError({ reason: "failed", detail })
 const refused = (detail: string): AuthError => new AuthError({ reason: "refused", detail })
 const expired = "Your sign-in has expired."
-
-/** A failure whose cause the client may read. */
-class Obstacle extends Data.TaggedError("Obstacle")<{ readonly detail: string }> {}
 
 const tooManyConnections = "Your account has reached its limit of connections. Close another tab, and try again."
 const wrongResult = "The server's onAuth has returned an invalid result. Its log has the details."
 
 export const make = Effect.fnUntraced(
-  function*({ authenticate }: AccountsService, { admit, expel, quotas }: GateContext) {
-    const [{ AccountData }, clock] = yield* Effect.all([CurrentGame, Effect.clock])
+  function*(accounts: AccountsService, { admit, expel, quotas }: GateContext) {
+    const identify = yield* Identification.make(accounts)
+    const clock = yield* Effect.clock
     const now = (): number => clock.unsafeCurrentTimeMillis()
     const report = yield* HookErrors.reporter("failed", Effect.logError("onAuth failed"))
     const limiter = new LogLimiter()
@@ -59,15 +56,8 @@ export const make = Effect.fnUntraced(
       expel(session)
     }
 
-    const check = ({ room, token }: SignIn) =>
-      Effect.suspend(() => authenticate({ token, room })).pipe(
-        Effect.map((result) => verified(result, token, AccountData)),
-        HookErrors.contained(failed),
-        Effect.timeoutFail({ duration: answerWithinMs, onTimeout: () => failed("onAuth did not finish within 10 s") })
-      )
-
     const grant = Effect.fnUntraced(function*(session: ClientSession, message: SignIn) {
-      const found = yield* check(message)
+      const found = yield* identify(message, session.source)
       if (typeof found === "string") {
         yield* report("onAuth", found, [message.token ?? ""])
         return yield* new Obstacle({ detail: found === lacksData ? found : wrongResult })

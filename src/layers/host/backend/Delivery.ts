@@ -8,10 +8,12 @@ import { escapeControls } from "../../../core/data/text/Escapes.ts"
 import { loggable } from "../../../core/data/text/Thrown.ts"
 import * as Outbox from "../../../core/room/Outbox.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
+import { isLoad } from "../../../core/room/Stakes.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import { readable, type RoomId } from "../../../protocol/Ids.ts"
 import { failureLengthMax, type Pending, type Settlement } from "../../../protocol/Outbox.ts"
 import { accountsIn, LoggedAccounts } from "../../../services/clients/LoggedAccounts.ts"
+import { notRemembered, Players, type PlayersService } from "../../../services/clients/Players.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import {
   type Attempt,
@@ -60,15 +62,35 @@ const metrics = {
 
 const failed = (detail: string): EffectError => new EffectError({ reason: "failed", detail })
 
-const contentOf = (pending: Pending): unknown => pending._tag === "result" ? pending.result : pending.effect
+const contentOf = (pending: Pending): unknown =>
+  pending._tag === "result" ? pending.result : pending._tag === "effect" ? pending.effect : null
+
+/** Marks a failure as that of the game's `settle` or of the storage, and not of `onMatchEnd`. */
+const unsettled = "Cannot settle the result. "
 
 /** One call of the handler. A mistake in the server file counts as a failure, so that a fix finds the effect waiting. */
 const attemptOf =
-  (game: AnyGame, { onEffect, onMatchEnd }: EffectHandlerService) => (pending: Pending, attempt: Attempt) =>
+  (game: AnyGame, { onEffect, onMatchEnd }: EffectHandlerService, players: PlayersService | null) =>
+  (state: RoomState, pending: Pending, attempt: Attempt) =>
     Effect.suspend((): Effect.Effect<unknown, EffectError> => {
       // The handler must not be able to change the room's state.
       const content = structuredClone(contentOf(pending))
-      if (pending._tag === "result") return Effect.as(onMatchEnd?.(content as never, attempt) ?? Effect.void, null)
+      if (pending._tag === "load") {
+        return Effect.mapError(players?.load(state) ?? Effect.succeed([]), ({ detail }) => failed(detail))
+      }
+      if (pending._tag === "result") {
+        const { result, stakes } = pending
+        if (stakes !== undefined && players === null && game.remembers !== undefined) {
+          return failed(unsettled + notRemembered)
+        }
+        return Effect.mapError(
+          (stakes && players?.settle(result, stakes)) ?? Effect.void,
+          ({ detail }) => failed(unsettled + detail)
+        ).pipe(
+          Effect.flatMap(() => onMatchEnd?.(content as never, attempt) ?? Effect.void),
+          Effect.as(null)
+        )
+      }
       if (onEffect === undefined) return failed("the server file has no onEffect")
       return Effect.flatMap(onEffect(content, attempt), (value) => {
         const checked = game.Answer === undefined ? { value: null } : check("answer", value ?? null, game.Answer)
@@ -93,7 +115,7 @@ const noteAccounts = (states: ReadonlyArray<RoomState>): Effect.Effect<void> =>
 
 /** Returns a function that runs the handler until it ends the effect, or until the effect `isDue` no longer. */
 const handling = Effect.fnUntraced(function*(handler: EffectHandlerService, isDue: (key: string) => boolean) {
-  const attempt = attemptOf(yield* CurrentGame, handler)
+  const attempt = attemptOf(yield* CurrentGame, handler, yield* Players)
   const inTurn = Slots.make()
   const report = yield* HookErrors.reporter("failed", Effect.logWarning("effect failed, retrying"))
   const labels = yield* NodeLabels.ofMetrics
@@ -102,17 +124,21 @@ const handling = Effect.fnUntraced(function*(handler: EffectHandlerService, isDu
   return (state: RoomState, pending: Pending): Effect.Effect<Settlement["answer"] | null> => {
     const { key } = pending
     const { room } = state
-    const hook = pending._tag === "result" ? "onMatchEnd" : "onEffect"
+    const hook = ({ result: "onMatchEnd", effect: "onEffect", load: "load" } as const)[pending._tag]
     let number = 0
     const once = Effect.suspend(() =>
-      !isDue(key) ? Effect.succeed(null) : attempt(pending, { key, room, attempt: ++number }).pipe(
+      !isDue(key) ? Effect.succeed(null) : attempt(state, pending, { key, room, attempt: ++number }).pipe(
         Effect.tapBoth({ onSuccess: () => count("done"), onFailure: ({ reason }) => count(reason) }),
         Effect.map((value) => ({ ok: true, value }) as const)
       )
     )
     const log = ({ detail, reason }: EffectError) =>
       reason === "failed"
-        ? Effect.annotateLogs(report(hook, detail), { room, key, attempt: number })
+        ? Effect.annotateLogs(report(detail.startsWith(unsettled) ? "settle" : hook, detail), {
+          room,
+          key,
+          attempt: number
+        })
         : Effect.annotateLogs(Effect.logWarning("effect failed for good"), {
           ...described(room, pending),
           reason: loggable(detail)
@@ -179,7 +205,9 @@ export const start = Effect.fnUntraced(
     yield* supervised("effect queue", paced(checkEveryMs, idleMs, Effect.map(source.hosted, look)))
     const logAbandoned = Effect.suspend(() =>
       Effect.forEach(
-        hosted.flatMap((state) => Outbox.pendingIn(state).map((pending) => described(state.room, pending))),
+        hosted.flatMap((state) =>
+          Outbox.pendingIn(state).filter((pending) => !isLoad(pending)).map((pending) => described(state.room, pending))
+        ),
         (effect) => Effect.annotateLogs(Effect.logError("stopped before an effect was handled"), effect)
       ).pipe((lines) => Effect.zipRight(noteAccounts(hosted), lines))
     )

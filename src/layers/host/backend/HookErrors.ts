@@ -10,8 +10,8 @@ export interface Failure {
   readonly detail: string
 }
 
-/** `file` is the server file's top level, and `rules` a promise or timer that a rule has started. */
-export type Hook = keyof ServerHooks | "file" | "rules"
+/** `file` is the server file's top level, and `rules` a promise or timer that a rule has started. `load` reads saved data. */
+export type Hook = keyof ServerHooks | "file" | "rules" | "settle" | "load"
 
 /** `tokens` are removed from `detail`. */
 export type Report = (hook: Hook, detail: string, tokens?: ReadonlyArray<string>) => Effect.Effect<void>

@@ -2,6 +2,7 @@
 import { Cause, Context, type Deferred, Effect, Exit, Runtime } from "effect"
 import type { AnyGame } from "../../../games/Game.ts"
 import { invoke, methodsOver } from "../../../services/backend/CallArguments.ts"
+import type { PlayersClient } from "../../../services/backend/PlayersClient.ts"
 import { type RoomsClient, RoomsFailure } from "../../../services/backend/RoomsClient.ts"
 import type { RoomsService } from "../../../services/clients/Rooms.ts"
 import { RoomsError } from "../../../services/clients/RoomsError.ts"
@@ -9,6 +10,11 @@ import { RoomsError } from "../../../services/clients/RoomsError.ts"
 /** The hooks are below the engine and `Rooms` is above it, so the node completes this once it has started. */
 export class HookRooms extends Context.Reference<HookRooms>()("hostless/HookRooms", {
   defaultValue: (): Deferred.Deferred<RoomsClient> | null => null
+}) {}
+
+/** The same for the hooks' `players`. */
+export class HookPlayers extends Context.Reference<HookPlayers>()("hostless/HookPlayers", {
+  defaultValue: (): Deferred.Deferred<PlayersClient> | null => null
 }) {}
 
 /** `by` names the caller in the audit log. */

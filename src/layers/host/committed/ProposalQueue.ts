@@ -50,7 +50,9 @@ const keyOf = (request: Exclude<CommittedRequest, { readonly _tag: "inputs" }>):
     case "settle":
       return `${request.room} ${request.key} settle`
     case "match":
-      return `${request.request._tag === "reserve" ? request.request.id : request.request.room} match`
+      return `${
+        "id" in request.request ? request.request.id : "room" in request.request ? request.request.room : request.room
+      } match`
     case "absent":
       return `${request.room} ${request.node} absent`
     case "reigns":

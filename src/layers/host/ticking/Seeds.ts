@@ -18,7 +18,8 @@ export const freshNonce = (): number => parseInt(random128().slice(0, 8), 16)
 
 /** A new salt for the keys of a room's effects. Rooms that have no effects to deliver get none, and so no outbox. */
 export const saltOf = (game: AnyGame, handler: EffectHandlerService | null, state?: RoomState): Pick<Seeds, "salt"> =>
-  game.Effect !== undefined || (game.match && handler?.onMatchEnd) !== undefined || state?.outbox !== undefined
+  game.Effect !== undefined || (game.match && handler?.onMatchEnd) !== undefined || state?.outbox !== undefined ||
+    (game.remembers !== undefined && handler !== null)
     ? { salt: random128() }
     : {}
 

@@ -31,6 +31,7 @@ import * as Turns from "../../network/sockets/Turns.ts"
 import * as DriverClock from "../../network/webrtc/DriverClock.ts"
 import * as OwnBuild from "../assets/OwnBuild.ts"
 import * as WebSocketWriter from "../WebSocketWriter.ts"
+import * as GameRoutes from "./GameRoutes.ts"
 import * as PageAccess from "./PageAccess.ts"
 import * as PageOperations from "./PageOperations.ts"
 import { decidedHere, fresh } from "./PageOperations.ts"
@@ -207,6 +208,7 @@ const make = Effect.gen(function*() {
       yield* infoRoutes(socket),
       yield* PageReplays.make(socket),
       yield* memberRoutes(socket),
+      yield* GameRoutes.routerOf(socket),
       yield* PageOperations.make(socket)
     ),
     archive

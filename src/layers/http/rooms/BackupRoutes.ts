@@ -13,6 +13,7 @@ import { type Answers, type CallName, type RequestOf, requests } from "../../../
 import type { RoomId } from "../../../protocol/Ids.ts"
 import type { Restored } from "../../../protocol/Operation.ts"
 import { idOfRoom } from "../../../protocol/Unlisted.ts"
+import { notRemembered, Players } from "../../../services/clients/Players.ts"
 import { type FoundRoom, type PortPage, RoomPort } from "../../../services/clients/RoomPort.ts"
 import { RoomsError } from "../../../services/clients/RoomsError.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
@@ -150,6 +151,17 @@ const restore = ({ game, port }: Backend, { rooms }: RequestOf<"restore">): Call
 const calls: { readonly [Name in CallName]: (backend: Backend, request: RequestOf<Name>) => Call<Answers[Name]> } = {
   backup,
   "backup-set-aside": backUpSetAside,
+  "backup-players": ({ players }, { after }) =>
+    Effect.map(players?.backUp(after) ?? Effect.succeed({ lines: [], next: null }), ({ lines, next }) => ({
+      players: lines,
+      next
+    })),
+  "restore-players": ({ players }, request) =>
+    players === null
+      ? new RoomsError({ reason: "unsupported", detail: `The backup has players. ${notRemembered}` })
+      : Effect.map(players.restore(request.players), (taken) => ({ taken })).pipe(
+        audited("restore", null, { players: request.players.length })
+      ),
   "stop": ({ port }, request) => port.operate({ _tag: "stop", ...request }),
   "check-restore": checkRestore,
   restore,
@@ -163,6 +175,7 @@ export const make: Effect.Effect<OtherCalls, never, CurrentGame> = Effect.gen(fu
   if (Option.isNone(port)) return {}
   const backend: Backend = {
     game,
+    players: yield* Players,
     port: RetryingPort.make(port.value, Effect.never),
     randomUuid: () => crypto.randomUUID()
   }

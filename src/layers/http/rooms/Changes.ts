@@ -54,8 +54,10 @@ export const create = (
     const room = yield* newRoomOf(id ?? backend.randomUuid())
     const reserved = []
     for (const [at, { account, data, name }] of seats.entries()) {
+      const record = yield* backend.players?.recordOf(account) ?? Effect.succeed(null)
       reserved.push({
         account,
+        ...(record !== null && { record }),
         ...(name !== undefined && { name }),
         ...(data !== undefined && { data: yield* sendable("account's data", `seats.${at}.data`, data) })
       })

@@ -97,6 +97,7 @@ export const erase = (
       yield* Effect.forEach(kept, ({ room }) => forget(backend, account, room), { concurrency, discard: true })
       const deleted = found.filter(({ isKept }) => !isKept)
       yield* Effect.forEach(deleted, ({ room }) => purge(backend, room), { concurrency, discard: true })
+      yield* backend.players?.erase(account) ?? Effect.void
     }
     const past = new Set(yield* port.purgeHistory(account, dryRun))
     for (const { room } of yield* port.failures({ account, deletes: !dryRun })) past.add(room)

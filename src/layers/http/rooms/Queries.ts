@@ -14,6 +14,7 @@ import { statusOf } from "../../../protocol/Listing.ts"
 import type { MatchEnd } from "../../../protocol/Match.ts"
 import { idOfRoom } from "../../../protocol/Unlisted.ts"
 import type { Player, PlayerView, RoomDetails, RoomInfo, RoomPage } from "../../../services/clients/BackendCalls.ts"
+import type { PlayersService } from "../../../services/clients/Players.ts"
 import type { FoundRoom, PortEntry, PortPage, PortQuery, RoomPortService } from "../../../services/clients/RoomPort.ts"
 import { RoomsError } from "../../../services/clients/RoomsError.ts"
 import { audited } from "./Audit.ts"
@@ -24,6 +25,7 @@ import * as RoomFile from "./RoomFile.ts"
 export interface Backend {
   readonly game: AnyGame
   readonly port: RoomPortService
+  readonly players: PlayersService | null
   readonly randomUuid: () => string
 }
 

@@ -1,6 +1,7 @@
 /** Provides `Rooms` over the `RoomPort` of any engine. */
 import { Deferred, Effect, Encoding, Layer, Option, type Scope } from "effect"
 import { type CallName, methodsOver, requestOf } from "../../../services/backend/CallArguments.ts"
+import { Players } from "../../../services/clients/Players.ts"
 import { RoomPort } from "../../../services/clients/RoomPort.ts"
 import { Rooms, type RoomsService } from "../../../services/clients/Rooms.ts"
 import { RoomsError } from "../../../services/clients/RoomsError.ts"
@@ -42,7 +43,12 @@ const serviceOf = Effect.fnUntraced(function*(stopped: Effect.Effect<void>) {
     const detail = "This kind of node takes no calls from a backend."
     return methodsOver<RoomsService>(() => Effect.fail(new RoomsError({ reason: "unsupported", detail })))
   }
-  const backend = { game, port: RetryingPort.make(port.value, stopped), randomUuid: () => uuidOf(randomBytes(16)) }
+  const backend = {
+    game,
+    players: yield* Players,
+    port: RetryingPort.make(port.value, stopped),
+    randomUuid: () => uuidOf(randomBytes(16))
+  }
   return methodsOver<RoomsService>((name, args) =>
     Effect.suspend(() => {
       const request = requestOf(name, args)

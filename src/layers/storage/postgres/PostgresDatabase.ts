@@ -5,6 +5,7 @@ import { formats, tooNew } from "../../../protocol/StoredFormat.ts"
 import { ClusterStorageError } from "../../../services/cluster/ClusterStorage.ts"
 import { isMissing } from "../../network/sockets/Missing.ts"
 import * as Lane from "../Lane.ts"
+import { createPlayerTables } from "../players/Sql.ts"
 import { refused } from "../StoredForms.ts"
 import { answerWithinMs, type Connection, connector } from "./PostgresConnect.ts"
 import { codeOf, lackOf, Problem, problemOf } from "./PostgresErrors.ts"
@@ -79,8 +80,10 @@ const driver = Effect.tryPromise({
     refused(isMissing(error, "pg") ? `PostgreSQL storage needs the pg package. Run "npm install pg".` : String(error))
 })
 
-/** What the caller does: it only reads, or it writes the journals, or their listings too. */
-type Use = "read-only" | "journals" | "listings"
+/** What the caller does: it only reads, or it writes the journals, or their listings too, or only the players. */
+type Use = "read-only" | "journals" | "listings" | "players"
+
+const findPlayerTables = `SELECT to_regclass('hostless_settled') IS NOT NULL AS "hasPlayers"`
 
 /** Creates the tables only if they are missing, so a role that may not create any can use existing ones. */
 const prepare = async (pool: Pool, use: Use, warn: Warn): Promise<void> => {
@@ -94,6 +97,10 @@ const prepare = async (pool: Pool, use: Use, warn: Warn): Promise<void> => {
   await checkServer(read, warn)
   const create = (tables: string): Promise<Rows> =>
     pool.run("write", `${tables};${revokeDefaultGrants}`, answerWithinMs)
+  if (use === "players") {
+    if ((await read(findPlayerTables))[0]!["hasPlayers"]) return
+    return void await create(`SELECT pg_advisory_xact_lock(hashtext('hostless'));${createPlayerTables}`)
+  }
   const needsListings = use === "listings"
   if (!hasData || !hasFormat) await create(createTables)
   if (needsListings && !(await read(findListings))[0]!["hasListings"]) await create(createListings)

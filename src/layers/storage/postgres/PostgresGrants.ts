@@ -6,7 +6,8 @@
 import type { Rows } from "./PostgresPool.ts"
 
 const isOwnTable = `pg_table_is_visible(own.oid)
-  AND own.relname IN ('hostless_format', 'hostless_registry', 'hostless_journal', 'hostless_rooms', 'hostless_files')`
+  AND own.relname IN ('hostless_format', 'hostless_registry', 'hostless_journal', 'hostless_rooms', 'hostless_files',
+    'hostless_players', 'hostless_scores', 'hostless_settled')`
 
 const grants = `
   SELECT DISTINCT own.oid::regclass::text AS name,

@@ -2,7 +2,7 @@
  * `ClusterStorage` in a SQLite file that one process owns. It keeps every room until 30 days after it has ended or moved,
  * and is limited only by the disk.
  */
-import { Chunk, Clock, Effect, Layer, Option, Stream } from "effect"
+import { Chunk, Clock, Context, Effect, Layer, Option, type Scope, Stream } from "effect"
 import { existsSync } from "node:fs"
 import { apply } from "../../../core/cluster/Registry.ts"
 import { fieldsOf } from "../../../protocol/MsgpackField.ts"
@@ -14,6 +14,7 @@ import {
   type StorageContents
 } from "../../../services/cluster/ClusterStorage.ts"
 import { supervised } from "../../../services/node/Supervisor.ts"
+import { PlayerDatabase, type PlayerDatabaseService } from "../../../services/storage/PlayerDatabase.ts"
 import { cleanUp } from "../Cleanup.ts"
 import { type GroupJournal, refused, registryJson, rowsOf, storedListing } from "../StoredForms.ts"
 import type { Row } from "./SqliteTables.ts"
@@ -36,6 +37,15 @@ const storedRow = ({ listing, ...row }: JournalRow): Row => {
   }
 }
 
+/** Two requests at a time, so that a crowd's reads never queue ahead of a room's move. */
+const playersOver = ({ ask }: { readonly ask: SqliteThread.Ask }): PlayerDatabaseService => {
+  const inTurn = Effect.unsafeMakeSemaphore(2).withPermits(1)
+  return {
+    read: (statement) => inTurn(ask("readPlayers", statement)),
+    write: (statements, erases = false) => inTurn(ask("writePlayers", statements, erases))
+  }
+}
+
 const make = Effect.fnUntraced(function*(options: Options) {
   const { ask, read, registry: stored } = yield* SqliteThread.start(options)
   const clock = yield* Effect.clock
@@ -51,7 +61,7 @@ const make = Effect.fnUntraced(function*(options: Options) {
   const commits = yield* Effect.makeSemaphore(1)
   yield* supervised("expired room cleanup", cleanUp(write((nowMs) => ask("cleanUp", nowMs))))
 
-  return {
+  const storage = {
     isExclusive: true,
     outageMs: 0,
     keys: null,
@@ -79,10 +89,13 @@ const make = Effect.fnUntraced(function*(options: Options) {
       restoredAtMs: () => 0
     }
   } satisfies ClusterStorageService
+  return Context.add(Context.make(ClusterStorage, storage), PlayerDatabase, playersOver({ ask })) as Context.Context<
+    ClusterStorage
+  >
 })
 
 /** Fails with `refused` if another process owns the file, or if it is damaged, newer or not a storage. */
-export const layer = (options: Options) => Layer.scoped(ClusterStorage, make(options))
+export const layer = (options: Options) => Layer.scopedContext(make(options))
 
 /**
  * Stores the contents in one transaction. Returns false, and changes nothing, if the file already has a registry. No
@@ -110,3 +123,7 @@ export const scan = (options: Options): Stream.Stream<GroupJournal, ClusterStora
 
 export const journals = (options: Options): Effect.Effect<ReadonlyArray<GroupJournal>, ClusterStorageError> =>
   Effect.map(Stream.runCollect(scan(options)), Chunk.toReadonlyArray)
+
+/** The players in a file on which no server is running. */
+export const players = (options: Options): Effect.Effect<PlayerDatabaseService, ClusterStorageError, Scope.Scope> =>
+  Effect.map(SqliteThread.start(options), playersOver)

@@ -2,6 +2,8 @@
 import * as JournalRules from "../../../core/cluster/JournalRules.ts"
 import type { RoomId } from "../../../protocol/Ids.ts"
 import type { DueQuery, NamesQuery, Search } from "../../../protocol/Registry.ts"
+import type { SqlRows, Statement } from "../../../services/storage/PlayerDatabase.ts"
+import { createPlayerTables } from "../players/Sql.ts"
 import type { StoredListing } from "../StoredForms.ts"
 import { SqliteFile } from "./SqliteFile.ts"
 import { type Row, schema, SqliteTables } from "./SqliteTables.ts"
@@ -30,6 +32,13 @@ export const open = (path: string, format: number) => {
       scrub()
     }
     return result
+  }
+
+  let hasPlayerTables = false
+  const runSql = ({ parts, values }: Statement): SqlRows => file.all(parts.join("?"), values)
+  const needPlayerTables = (): void => {
+    if (!hasPlayerTables) file.transaction(() => createPlayerTables.split(";").map((one) => file.run(one)))
+    hasPlayerTables = true
   }
 
   const operations = {
@@ -71,6 +80,15 @@ export const open = (path: string, format: number) => {
     journal: (group: string, room: RoomId) => tables.journal(group, room),
     /** The journals of the next page of a group's rooms. */
     journals: (group: string, after: string) => tables.rooms(group, after).map((room) => tables.journal(group, room)),
+    readPlayers: (statement: Statement): SqlRows => {
+      needPlayerTables()
+      return runSql(statement)
+    },
+    writePlayers: (statements: ReadonlyArray<Statement>, erases: boolean): SqlRows => {
+      needPlayerTables()
+      // These tables have no use for the time.
+      return write(0, [], erases, () => statements.map(runSql).at(-1) ?? [])
+    },
     groups: () => tables.groups(),
     names: (query: NamesQuery) => tables.names(query),
     due: (query: DueQuery) => tables.due(query),

@@ -19,7 +19,7 @@ const answer = ([name, ...values]: Request): Answer => {
 
 port.on("message", (request: Request) => {
   port.postMessage(answer(request))
-  if (request[0] !== "append" && request[0] !== "commit" && request[0] !== "transfer") return
+  if (!["append", "commit", "transfer", "writePlayers"].includes(request[0])) return
   try {
     opened?.maintain()
   } catch {

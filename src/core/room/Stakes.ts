@@ -1,0 +1,63 @@
+/**
+ * Connects a match with the records of its players. While a start is being agreed on, a `load` waits in the outbox, and the
+ * match begins only once its answer is logged. The result then names the players' rows, and carries what was fixed at the start.
+ */
+import type { RoomSnapshot as RoomState, SeatRecord } from "../../protocol/Event.ts"
+import type { MatchResult, Pending } from "../../protocol/Outbox.ts"
+import type { LoadedRecords, Stakes } from "../../protocol/Players.ts"
+import { hasBots } from "./queue/Lineups.ts"
+import type { AnyRules } from "./Rules.ts"
+import { firstSkill } from "./SavedData.ts"
+
+export const isLoad = ({ _tag }: Pending): boolean => _tag === "load"
+
+export const isLoading = ({ outbox }: RoomState): boolean => outbox?.pending.some(isLoad) === true
+
+export const hasRecords = ({ seats }: RoomState): boolean => seats.some(({ account }) => account?.record !== undefined)
+
+/** Whether the step from `before` has begun a start attempt that has to wait for its players' records. */
+export const needsLoad = (before: RoomState, { match, seats }: RoomState): boolean =>
+  match?.stage === "starting" && (before.match?.stage !== "starting" || before.match.ballot !== match.ballot) &&
+  seats.some(({ account }) => account !== undefined)
+
+export const withRecords = (state: RoomState, { key, round }: Pending, records: LoadedRecords): RoomState => ({
+  ...state,
+  start: { key, round: round + 1 },
+  seats: state.seats.map((one) => {
+    const record = records.find(({ seat }) => seat === one.seat)?.record
+    return record === undefined || one.account === undefined ? one : { ...one, account: { ...one.account, record } }
+  })
+})
+
+/** Call it as a match begins. Only the first match of a lineup without bots is rated. */
+export const withSkills = <State extends RoomState>(rules: AnyRules, state: State): State => {
+  const { lineup, match, seats, start } = state
+  if (rules.remembers?.isRated !== true || lineup === undefined || hasBots(rules, state)) return state
+  if (match?.round !== 1 || start?.round !== 1) return state
+  const skills = seats.filter(({ seat }) => match.players.includes(seat)).map(({ account, seat, team }) => (
+    { seat, ...team !== undefined && { team }, ...account?.record?.skill ?? firstSkill }
+  ))
+  return { ...state, start: { ...start, skills } }
+}
+
+/** Whether the running or the last match is rated. */
+export const isRated = ({ match, start }: RoomState): boolean =>
+  start?.skills !== undefined && start.round === match?.round
+
+/** Null if no player of the result has a record. `before` has the seats from before the event that ended the match. */
+export const stakesOf = (state: RoomState, result: MatchResult, before: ReadonlyArray<SeatRecord>): Stakes | null => {
+  const { match, outbox, restarts = 0, room, seats, seed } = state
+  const players = result.players.flatMap(({ seat }) => {
+    const player = [...seats, ...before].find((one) => one.seat === seat)?.account?.record?.player ??
+      outbox?.leavers.find((one) => one.seat === seat)?.player
+    return player === undefined ? [] : { seat, player }
+  })
+  if (players.length === 0) return null
+  const start = state.start?.round === result.round ? state.start : undefined
+  return {
+    key: start?.key ?? `${room} ${seed} ${restarts} ${result.round}`,
+    ...start?.skills && { skills: start.skills },
+    players,
+    forfeits: result.players.flatMap(({ left, seat }) => left || match?.substituted.includes(seat) ? seat : [])
+  }
+}

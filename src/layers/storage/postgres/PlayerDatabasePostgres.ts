@@ -1,0 +1,31 @@
+/** `PlayerDatabase` in PostgreSQL. It has connections of its own, so that a leaderboard never delays a journal. */
+import { Effect, Logger, LogLevel, type Scope } from "effect"
+import type { ClusterStorageError } from "../../../services/cluster/ClusterStorage.ts"
+import type { PlayerDatabaseService, SqlValue, Statement } from "../../../services/storage/PlayerDatabase.ts"
+import * as PostgresDatabase from "./PostgresDatabase.ts"
+import { type BoundStatements, withValues } from "./PostgresValues.ts"
+
+const bound = (statements: ReadonlyArray<Statement>): BoundStatements =>
+  withValues((bind) => {
+    const texts = new Set(statements.flatMap(({ values }) => values.filter((value) => typeof value === "string")))
+    const settings = new Map<SqlValue, string>(Array.from(texts, (text) => [text, bind(text)]))
+    const textOf = (value: SqlValue): string => settings.get(value) ?? String(value)
+    return statements.map(({ parts, values }) => String.raw({ raw: parts }, ...values.map(textOf))).join(";")
+  })
+
+/** A tool that only looks sets `isReadOnly`, and then creates no tables. */
+export const make = Effect.fnUntraced(
+  function*(
+    url: string,
+    isReadOnly = false
+  ): Effect.fn.Return<PlayerDatabaseService, ClusterStorageError, Scope.Scope> {
+    // The cluster's storage already warns about this address.
+    const { lane } = yield* Logger.withMinimumLogLevel(
+      PostgresDatabase.make(url, isReadOnly ? "read-only" : "players"),
+      LogLevel.Error
+    )
+    const read = lane("read", 3)
+    const write = lane("write", 2)
+    return { read: (statement) => read(bound([statement])), write: (statements) => write(bound(statements)) }
+  }
+)

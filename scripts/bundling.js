@@ -27,8 +27,10 @@ export const directImports = {
 
 /** @param {string} path a module's path, relative to the project */
 const packageOf = (path) =>
-  /.*node_modules\/(?:@[^/]+\/)?[^/]+/
-    .exec(path.endsWith("core/network/noise/Library.ts") ? "node_modules/noise-handshake" : path) ?? []
+  path.endsWith("core/host/players/OpenSkill.ts") ?
+    ["openskill", "ramda", "sort-unwind"].map((name) => `node_modules/${name}`) :
+    /.*node_modules\/(?:@[^/]+\/)?[^/]+/
+      .exec(path.endsWith("core/network/noise/Library.ts") ? "node_modules/noise-handshake" : path) ?? []
 
 /** The directories of the packages in a bundle. @param {import("esbuild").Metafile} metafile */
 export const packagesIn = ({ outputs }) =>

@@ -352,7 +352,7 @@ export class Client {
         this.pings = []
         this.pinging.endRest()
         this.play.reconnected()
-        this.signIn.reset(output.node.accounts === true)
+        this.signIn.reset(output.node.accounts === true, output.node.guests)
         this.events.output(output)
         return this.signIn.enter(this.session.room)
       case "viewed":

@@ -169,6 +169,7 @@ export class ConnectedRoom implements Room {
       { roomList: setup.roomList }
     )
     if (game !== undefined && toolsOf(game).load === null) this.use(game)
+    this.client.signIn.guest = opening.guest
     this.seating = new Seating(this.client, game, seats, setup.room === undefined, setup.keepSeat)
     this.finder = new Finder(
       this.client,
@@ -247,6 +248,12 @@ export class ConnectedRoom implements Room {
   }
   get turn() {
     return this.state!.turn
+  }
+  get search() {
+    return this.state!.search
+  }
+  get rated() {
+    return this.state!.rated
   }
   get result() {
     return this.state!.result
@@ -664,7 +671,11 @@ export class ConnectedRoom implements Room {
         confirmed.seat,
         client.play.idles
       )
-      const state = { ...confirmed, ...predicted, ...contextOf(before, this.shown, confirmed.seat, this.game) }
+      const state = {
+        ...confirmed,
+        ...predicted,
+        ...contextOf(before, this.shown, confirmed.seat, this.game, client.clock)
+      }
       this.state = state
       if (!isClosed && this.isRequested && this.seating.hasArrived) this.arrival?.(null)
       if (Object.entries(state).some(([name, value]) => value !== before?.[name as keyof RoomState])) {

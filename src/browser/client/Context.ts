@@ -22,6 +22,10 @@ export interface ContextState<G extends AnyGame> {
   readonly turn: Turn | null
   /** Null unless the match is over. */
   readonly result: MatchEnd | null
+  /** Set while the local player is in the game's `queue`. `sinceMs` is when this page saw that begin, as from `Date.now()`. */
+  readonly search: { readonly sinceMs: number } | null
+  /** Whether the running or the last match is rated. */
+  readonly rated: boolean
   /** The options of the current or next match. */
   readonly options: G["~types"]["options"]
 }

@@ -53,6 +53,7 @@ export const farewellOf = (old: Client, { clock, nodes, seats, tab }: Opening, t
       undefined,
       { sender: options.sender }
     )
+    client.signIn.guest = old.signIn.guest
     client.connection.slackMs = old.connection.slackMs
     enter()
     client.start(old.connection.endpoint!)

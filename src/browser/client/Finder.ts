@@ -2,7 +2,7 @@
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import type { ClientMessage, NodeMessage } from "../../protocol/Session.ts"
-import { parseCode, roomOfCode } from "../../protocol/Unlisted.ts"
+import { isQuickRoom, parseCode, roomOfCode } from "../../protocol/Unlisted.ts"
 import type { Client } from "./Client.ts"
 import { ClientError } from "./ClientError.ts"
 import { isPassing, keyOf, QuickSearch, replaced } from "./QuickSearch.ts"
@@ -10,6 +10,7 @@ import type { JoinOptions } from "./Room.ts"
 import { invalid, type Role, roomOf, type Seating } from "./Seating.ts"
 
 type Find = Extract<ClientMessage, { readonly _tag: "find" }>
+export type Wanted = Find["wanted"]
 type Result = Extract<NodeMessage, { readonly _tag: "found" }>
 type Found = Exclude<Result["result"], { readonly reason: string }>
 
@@ -41,13 +42,23 @@ export class Finder {
   }
 
   private async choose(given: JoinOptions, role: Role, resumes: boolean): Promise<void> {
-    const { code, create, quickMatch, room, unlisted } = given
+    const { code, create, party, quickMatch, room } = given
+    const unlisted = given.unlisted || party
     const { seating, seating: { seats } } = this
     if ([room !== undefined, code !== undefined, quickMatch, unlisted].filter(Boolean).length > 1) {
-      invalid("Give only one of room, code, unlisted and quickMatch.")
+      invalid("Give only one of room, code, unlisted, party and quickMatch.")
     }
     const go = (found: RoomId): Promise<void> =>
       this.go(() => seating.choose({ ...given, room: found, options: undefined }, role))
+    const arrives = (going: Promise<void>): Promise<boolean> =>
+      going.then(() => true, (error: ClientError) => isPassing(error) ? false : Promise.reject(error))
+    if (party || code !== undefined) {
+      // The queue may have taken the party to another room since.
+      const { room: last, token } = seating.wanted
+      const origin = `party ${code ?? ""}`
+      if (resumes && token !== null && isQuickRoom(last) && seats.searched === origin && await arrives(go(last))) return
+      seats.searched = origin
+    }
     if (code !== undefined) {
       const wanted = roomOfCode(parseCode(String(code)) ?? invalid("A code has six letters and digits."))
       return go(await this.find({ _tag: "existing", room: wanted }))
@@ -57,12 +68,13 @@ export class Finder {
 
     const options = seating.optionsOf(given) ?? {}
     if (unlisted) {
-      const arrives = (going: Promise<void>): Promise<boolean> =>
-        going.then(() => true, (error: ClientError) => isPassing(error) ? false : Promise.reject(error))
-      const isSame = given.options === undefined || (seats.createdWith ?? keyOf(options)) === keyOf(options)
+      const kind = party ? "party " : ""
+      const isSame = given.options === undefined
+        ? (seats.createdWith?.startsWith("party") ?? false) === Boolean(party)
+        : (seats.createdWith ?? keyOf(options)) === kind + keyOf(options)
       if (resumes && isSame && seats.created !== null && await arrives(go(seats.created))) return
-      seats.created = await this.find({ _tag: "unlisted", options })
-      seats.createdWith = keyOf({ ...this.defaults, ...options })
+      seats.created = await this.find({ _tag: "unlisted", options, ...party && { isParty: true } })
+      seats.createdWith = kind + keyOf({ ...this.defaults, ...options })
       return go(seats.created)
     }
     if (role !== "play") invalid("quickMatch cannot be used with spectate or autoJoin.")

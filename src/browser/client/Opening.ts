@@ -4,6 +4,7 @@ import { roomIn } from "../../protocol/RoomLink.ts"
 import type { Elsewhere } from "../../protocol/Session.ts"
 import type { Clock } from "../webrtc/Clock.ts"
 import { ClientError } from "./ClientError.ts"
+import { guestSecretOf } from "./Guest.ts"
 import { Nodes } from "./Nodes.ts"
 import { isAfterUpdate } from "./reloadForUpdate.ts"
 import type { Announce } from "./RoomNotices.ts"
@@ -52,6 +53,7 @@ export interface Opening {
   readonly clock: Clock
   readonly tab: Tab | null
   readonly seats: Seats
+  readonly guest: () => string
   /** Null outside a browser, and if the app has its own `storage`. */
   readonly index: MatchIndex | null
   /** The key that came with the page's link. */
@@ -118,6 +120,7 @@ export const open = async (options: Options, tab: Tab | null, clock: Clock): Pro
   return {
     clock,
     tab,
+    guest: guestSecretOf(game?.name, options.storage),
     seats: new Seats(keyed ?? store, lasting, tab === null && keyed === null ? index : null),
     // The index would offer this client the seat of any closed tab.
     index: tab === null && keyed !== null ? null : index,

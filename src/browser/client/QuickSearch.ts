@@ -72,7 +72,8 @@ export class QuickSearch {
   /** If the player has a seat in a room of a quick match, asks the node to report a better one. */
   wait(): void {
     const { isWelcome, room, seat } = this.client.session
-    if (this.isRunning || !isWelcome || seat === null || room === null || !isQuickRoom(room)) return
+    if (this.isRunning || !isWelcome || seat === null || room === null) return
+    if (!isQuickRoom(room) && this.client.play.shown?.view.context?.queue?.role == null) return
     this.learnOptions()
     this.waiting = { room, id: this.requests.send({ _tag: "existing", room, waits: { avoided: this.avoided } }) }
   }
@@ -93,6 +94,8 @@ export class QuickSearch {
   readied(): void {
     const { play: { seat, shown }, session: { room } } = this.client
     const match = shown?.view.match
+    // With a queue, being ready after a match may begin the next search.
+    if (shown?.view.context?.queue !== undefined) return this.waiting?.room === room ? undefined : this.wait()
     if (this.waiting?.room !== room || seat === null || match == null || !isOn(match) || match.players.includes(seat)) {
       return
     }

@@ -34,6 +34,8 @@ export interface Player {
   readonly ready: boolean
   /** Whether this is the local player. */
   readonly self: boolean
+  /** From 1. It is set once a match has begun, if the game's `queue` has `teams`. */
+  readonly team?: number
 }
 
 /** The state of a room's match. */
@@ -203,6 +205,8 @@ export interface JoinOptions<G extends AnyGame = AnyGame> {
   readonly create?: boolean | undefined
   /** Opens a new room that no list shows. Others join it with the code from `offerCode`, or with `link`. */
   readonly unlisted?: boolean | undefined
+  /** Like `unlisted`, but the room's players enter the game's `queue` together once they are all ready. It needs a server. */
+  readonly party?: boolean | undefined
   /** Joins the room with this short code, such as `K7M-4QX`. A wrong code is an error. */
   readonly code?: string | undefined
   /** Takes a seat with other players who have asked for the same `options`. It needs a server. */

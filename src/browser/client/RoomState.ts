@@ -6,6 +6,7 @@ import { majority } from "../../core/raft/Quorum.ts"
 import { optionRulesOf } from "../../core/room/Rules.ts"
 import { seenFrom } from "../../core/tab/Viewpoint.ts"
 import type { AnyGame } from "../../games/Game.ts"
+import type { Clock } from "../webrtc/Clock.ts"
 import type { Client } from "./Client.ts"
 import type { ClientError } from "./ClientError.ts"
 import type { ContextState, Turn } from "./Context.ts"
@@ -34,9 +35,10 @@ const roomsOf = ({ cluster }: Client): RoomState["rooms"] =>
     options
   }))
 
-const playersOf = ({ view: { match, seats } }: ReceivedView, own: number | null): ReadonlyArray<Player> =>
+const playersOf = ({ view: { context, match, seats } }: ReceivedView, own: number | null): ReadonlyArray<Player> =>
   Object.entries(seats).map(([key, { away, profile: { bot = false, color, name } }]) => {
     const seat = Number(key)
+    const team = context?.queue?.teams[seat]
     return {
       seat,
       name,
@@ -44,7 +46,8 @@ const playersOf = ({ view: { match, seats } }: ReceivedView, own: number | null)
       away,
       bot,
       ready: match?.ready.some((one) => one === seat) ?? false,
-      self: seat === own
+      self: seat === own,
+      ...team !== undefined && { team }
     }
   })
 
@@ -139,7 +142,11 @@ export const stateOf = (
     view: shown.view.game,
     privateView: seat === null ? null : shown.own?.privateView ?? null,
     seat,
-    players: derived(before?.players, [shown.view.seats, shown.view.match?.ready, seat], () => playersOf(shown, seat)),
+    players: derived(
+      before?.players,
+      [shown.view.seats, shown.view.match?.ready, shown.view.context?.queue, seat],
+      () => playersOf(shown, seat)
+    ),
     match: stable(before?.match, matchOf(shown, client)),
     rooms: derived(before?.rooms, [cluster?.rooms], () => roomsOf(client)),
     hasMoreRooms: cluster?.hasMoreRooms === true,
@@ -162,17 +169,32 @@ const turnOf = (shown: ReceivedView, seat: number | null): Turn | null => {
 
 type Context = ContextState<AnyGame> & { readonly timers: unknown }
 
+/** A search continues while the player moves to the match's room, and waits for the others there. */
+const searchOf = (
+  before: Context["search"],
+  { view }: ReceivedView,
+  seat: number | null,
+  clock: Clock
+): Context["search"] => {
+  const { role, searching = [] } = view.context?.queue ?? {}
+  if (searching.some((one) => one === seat)) return before ?? { sinceMs: clock.dateMs() }
+  return (role === "paired" && view.match?.round === 0) || (role === "waiting" && seat === null) ? before : null
+}
+
 /** Nothing unless the game comes from `game()`. The timers are there so that their changes reach the room's listeners. */
 export const contextOf = (
   before: Partial<Context> | null,
   shown: ReceivedView,
   seat: number | null,
-  game: AnyGame | undefined
+  game: AnyGame | undefined,
+  clock: Clock
 ): Context | undefined => {
   const { context, options } = shown.view
   return context && {
     lobby: stable(before?.lobby, context.lobby),
     turn: stable(before?.turn, turnOf(shown, seat)),
+    search: searchOf(before?.search ?? null, shown, seat, clock),
+    rated: context.queue?.isRated === true,
     result: stable(before?.result, context.result),
     options: stable(before?.options, { ...optionRulesOf(game)?.defaults, ...options }),
     timers: stable(before?.timers, [context.timers, context.turn?.dueTick ?? null])

@@ -36,6 +36,7 @@ const problemOf = (token: unknown): string =>
 interface Line {
   /** Keeps requests behind the token that admits them. */
   last: Promise<unknown>
+  readonly hasGuests: boolean
   room?: RoomId | null
   hasToken?: boolean
   /** Whether the node has admitted the client to `room`. */
@@ -49,6 +50,8 @@ interface Line {
 export class SignIn {
   /** The number of attempts in a row that have left the client without access. */
   failures = 0
+  /** Returns the secret of this browser's guest. */
+  guest: (() => string) | undefined
   private retries = 0
   private refusals = 0
   /** The last token that a node has accepted, and its expiry in milliseconds since 1970. */
@@ -62,11 +65,11 @@ export class SignIn {
   constructor(private readonly token: Token, private readonly clock: Clock, private readonly events: SignInEvents) {}
 
   /** Call for each new connection, and with false when the client closes. */
-  reset(isNeeded: boolean): void {
+  reset(isNeeded: boolean, hasGuests = false): void {
     this.cancel()
     for (const stop of this.timeouts) stop()
     this.timeouts.clear()
-    this.line = isNeeded ? { last: Promise.resolve(), sent: [] } : null
+    this.line = isNeeded ? { last: Promise.resolve(), sent: [], hasGuests } : null
   }
 
   /** Signs in for this room, unless that has been done on this connection. */
@@ -146,7 +149,8 @@ export class SignIn {
       if (!isWanted()) return
       line.hasToken = true
       line.sent.push({ token, room })
-      this.events.send({ _tag: "sign-in", token, room })
+      const guest = line.hasGuests ? this.guest?.() : undefined
+      this.events.send({ _tag: "sign-in", token, room, ...guest !== undefined && { guest } })
     }, (error: unknown) => {
       if (!isWanted()) return
       line.hasToken = line.isIn === true

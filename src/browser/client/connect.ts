@@ -111,6 +111,7 @@ const optionNames: Readonly<Record<keyof ConnectOptions, true>> = {
   onQueue: true,
   onUpdating: true,
   options: true,
+  party: true,
   playerOptions: true,
   predicts: true,
   quickMatch: true,
@@ -349,8 +350,8 @@ export const connectIn = async <G extends AnyGame>(
     )
   }
   const { autoJoin = true, resume, spectate } = options
-  if (tab !== null && (options.quickMatch || options.game.Effect !== undefined)) {
-    throw new ClientError("invalid", "Quick match and effects need a server, but this game runs between tabs.")
+  if (tab !== null && (options.quickMatch || options.party || options.game.Effect !== undefined)) {
+    throw new ClientError("invalid", "Quick match, parties and effects need a server, but this game runs between tabs.")
   }
   // A second claim would find the seat locked by the first.
   let claiming: Promise<void> | null | undefined
@@ -361,7 +362,9 @@ export const connectIn = async <G extends AnyGame>(
     const typed = opening.seats.last.token === null ? tab?.node.visitor.name ?? undefined : undefined
     // A game between tabs is unlisted as a whole, and its code has been used by now.
     const asked = tab === null ? options : { ...options, code: undefined, unlisted: false }
-    const invited = asked.code !== undefined || asked.unlisted || asked.quickMatch ? null : opening.invitedRoom
+    const invited = asked.code !== undefined || asked.unlisted || asked.party || asked.quickMatch
+      ? null
+      : opening.invitedRoom
     const choice = { ...asked, name: options.name ?? typed, room: options.room ?? invited ?? undefined }
     const role = spectate === true ? "watch" : autoJoin ? "play" : "resume"
     if (resume === undefined) {
@@ -371,7 +374,7 @@ export const connectIn = async <G extends AnyGame>(
     } else if (tab !== null) await room.finder.enter({ ...choice, room: undefined }, role, true)
     else if (room.keeper === null) throw notSaved()
     else {
-      const others = { ...options, code: undefined, quickMatch: false, unlisted: false }
+      const others = { ...options, code: undefined, party: false, quickMatch: false, unlisted: false }
       await room.keeper.resume(resume, (saved) => room.finder.enter({ ...others, ...saved }, "play", true))
     }
     opening.useLink()

@@ -14,6 +14,7 @@ export type { Download } from "../../core/client/session/PieceReader.ts"
 export type { Point, Points } from "../../core/client/smoothing/Smoothing.ts"
 export type { Explanation } from "../../core/diagnosis/Explain.ts"
 export type { MatchEnd } from "../../games/form/Form.ts"
+export type { Leaderboard, LeaderboardEntry } from "../../protocol/Leaderboard.ts"
 export type { RecordingInfo, RecordingOptions } from "../../protocol/RecordingInfo.ts"
 export type { PeerRoute, RoutesStatus } from "../../protocol/Routes.ts"
 export { ClientError, type ClientErrorReason } from "./ClientError.ts"
@@ -34,6 +35,14 @@ export {
 } from "./NetworkSimulator.ts"
 export { openSession, type SessionOptions } from "./openSession.ts"
 export type { Motion } from "./Play.ts"
+export {
+  authHeaders,
+  type LeaderboardOptions,
+  loadLeaderboard,
+  loadPlayer,
+  type OwnPlayer,
+  type PlayerOptions
+} from "./players.ts"
 export { getRecording, listRecordings } from "./recordings.ts"
 export { type Reload, reloadForUpdate } from "./reloadForUpdate.ts"
 export type {

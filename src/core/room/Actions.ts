@@ -19,6 +19,7 @@ import { isFinished } from "./BackendRecord.ts"
 import { hashOfAccount, isBanned } from "./Bans.ts"
 import { moveOf } from "./context/RuleNames.ts"
 import * as Match from "./Match.ts"
+import { isWaitingRoom, partyMax } from "./queue/Lineups.ts"
 import type { AnyRules, Spectator, Transition } from "./Rules.ts"
 import { type ActionChecks, sendableBy } from "./SendableAction.ts"
 import { callPublicly } from "./Trail.ts"
@@ -188,11 +189,14 @@ export const withOptions = (rules: AnyRules, state: Applying): Applying | string
   const { commands = [], match, seats } = state
   const changes = commands.flatMap((command) => command._tag === "options" ? [command.options] : [])
   if (changes.length === 0) return state
+  if (state.lineup !== undefined && !state.lineup.isDisbanded) return "The queue has chosen this room's options."
   const changed = Object.assign({}, ...changes)
   const options = accepted(rules, state, changed)
   if (options === null) return `The game does not accept these options: ${toBlame(rules, state, changed).join(", ")}.`
   const { max, min } = rules.match!.players(options)
-  if (seats.length > max) return "The room has too many players for these options."
+  if (seats.length > (isWaitingRoom(rules, state) && !state.lineup ? partyMax(rules, options) : max)) {
+    return "The room has too many players for these options."
+  }
   if (match!.stage === "starting" && match!.players.length < min) return "The match is already starting."
   const next = { ...state, options, commands: commands.filter(({ _tag }) => _tag !== "options") }
   const isChanged = state.dated !== undefined && !isEqual(options, state.options)

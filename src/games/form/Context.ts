@@ -13,6 +13,7 @@ export interface ContextTypes {
   readonly effect: any
   readonly accountData: any
   readonly lobby: any
+  readonly saved: any
 }
 
 /** A type that a helper has left out is not checked. */
@@ -44,6 +45,8 @@ export interface Player<Options = any> {
   readonly away: boolean
   /** Whether the player is ready for the next match. */
   readonly ready: boolean
+  /** From 1. It is set once a match has begun, if the game's `queue` has `teams`. */
+  readonly team?: number
   /** The `playerOptions` that the player has joined with, laid over `playerDefaults`. */
   readonly options: Options
 }
@@ -104,6 +107,8 @@ export interface Context<Types extends Partial<ContextTypes> = ContextTypes> {
   next(seat: number): number
   /** What the server file's `onAuth` has returned for this seat, or with null for the spectator who moves. Null for a guest, and once the player has left. */
   account(seat: number | null): { readonly id: string; readonly data: Given<Types, "accountData"> } | null
+  /** A copy of the player's saved data from when the match began, or without a lobby from when they joined. A bot has the defaults. */
+  saved(seat: number): Given<Types, "saved">
   readonly options: Given<Types, "options">
   /** The lobby's state, which outlasts matches and which everybody sees. Change it in place. */
   readonly lobby: Given<Types, "lobby">

@@ -15,6 +15,7 @@ import type {
   PlayerCount,
   Rule,
   Rulebook,
+  SavedRules,
   Sent,
   Settings
 } from "./Form.ts"
@@ -23,7 +24,7 @@ import type { Frozen } from "./Marks.ts"
 type Or<A, Otherwise> = [A] extends [never] ? Otherwise : A
 
 /** While the compiler checks a call of `move`, a type that no schema has given is a kind of `never` that spoils inference. */
-type Types<Options, PlayerOptions, Timer, Args, Event, Effect, Data, Lobby> = Known<
+type Types<Options, PlayerOptions, Timer, Args, Event, Effect, Data, Lobby, Saved> = Known<
   Or<Options, {}>,
   Or<PlayerOptions, {}>,
   Or<Timer, never>,
@@ -31,10 +32,11 @@ type Types<Options, PlayerOptions, Timer, Args, Event, Effect, Data, Lobby> = Kn
   Or<Event, never>,
   Or<Effect, never>,
   Or<Data, unknown>,
-  Or<Lobby, null>
+  Or<Lobby, null>,
+  Or<Saved, never>
 >
 
-interface Known<Options, PlayerOptions, Timer, Args, Event, Effect, Data, Lobby> {
+interface Known<Options, PlayerOptions, Timer, Args, Event, Effect, Data, Lobby, Saved> {
   readonly options: Options
   readonly playerOptions: PlayerOptions
   readonly timer: Timer
@@ -43,6 +45,7 @@ interface Known<Options, PlayerOptions, Timer, Args, Event, Effect, Data, Lobby>
   readonly effect: Frozen<Effect>
   readonly accountData: Data
   readonly lobby: Draft<Lobby>
+  readonly saved: Draft<Saved>
 }
 
 type Rules<State, Ctx> = Readonly<Record<string, Rule<State, Ctx>>>
@@ -86,6 +89,7 @@ export const game = <
   Effect = never,
   Value = null,
   Data = unknown,
+  Saved = never,
   Command = any,
   Summary = any,
   Timer extends string = never,
@@ -99,11 +103,11 @@ export const game = <
   Own extends Or<Frozen<PrivateView>, unknown> = any,
   Moves extends Rules<
     State,
-    PlayerContext<Types<Options, PlayerOptions, Timer | LobbyTimer, Args, Event, Effect, Data, Lobby>>
+    PlayerContext<Types<Options, PlayerOptions, Timer | LobbyTimer, Args, Event, Effect, Data, Lobby, Saved>>
   > = {},
   LobbyMoves extends Rules<
     Lobby,
-    LobbyContext<Types<Options, PlayerOptions, Timer | LobbyTimer, Args, Event, Effect, Data, Lobby>>
+    LobbyContext<Types<Options, PlayerOptions, Timer | LobbyTimer, Args, Event, Effect, Data, Lobby, Saved>>
   > = {}
 >(
   definition:
@@ -120,7 +124,7 @@ export const game = <
         & NoInfer<
           Rules<
             State,
-            PlayerContext<Types<Options, PlayerOptions, Timer | LobbyTimer, Args, Event, Effect, Data, Lobby>>
+            PlayerContext<Types<Options, PlayerOptions, Timer | LobbyTimer, Args, Event, Effect, Data, Lobby, Saved>>
           >
         >
       /** The rules that `ctx.after` runs. */
@@ -129,7 +133,7 @@ export const game = <
           readonly [Name in Timer]: NoInfer<
             Rule<
               State,
-              TimerContext<Types<Options, PlayerOptions, Timer | LobbyTimer, Args, Event, Effect, Data, Lobby>>
+              TimerContext<Types<Options, PlayerOptions, Timer | LobbyTimer, Args, Event, Effect, Data, Lobby, Saved>>
             >
           >
         }
@@ -140,14 +144,16 @@ export const game = <
         & NoInfer<
           Rules<
             Lobby,
-            LobbyContext<Types<Options, PlayerOptions, Timer | LobbyTimer, Args, Event, Effect, Data, Lobby>>
+            LobbyContext<Types<Options, PlayerOptions, Timer | LobbyTimer, Args, Event, Effect, Data, Lobby, Saved>>
           >
         >,
         {
           readonly [Name in LobbyTimer]: NoInfer<
             Rule<
               Lobby,
-              LobbyTimerContext<Types<Options, PlayerOptions, Timer | LobbyTimer, Args, Event, Effect, Data, Lobby>>
+              LobbyTimerContext<
+                Types<Options, PlayerOptions, Timer | LobbyTimer, Args, Event, Effect, Data, Lobby, Saved>
+              >
             >
           >
         },
@@ -174,6 +180,8 @@ export const game = <
       readonly Answer?: SchemaOf<Value>
       /** The `data` that `onAuth` returns. */
       readonly AccountData?: SchemaOf<Data>
+      /** What servers keep about each player: an object of up to 4 KiB. It requires `savedDefaults`. */
+      readonly Saved?: SchemaOf<Saved>
       readonly Command?: SchemaOf<Command>
       readonly Summary?: SchemaOf<Summary>
       readonly predictMoves?: MovePredictions<
@@ -195,6 +203,7 @@ export const game = <
         | null
         | undefined
     }
+    & SavedRules<NoInfer<Saved>>
     & Rulebook<
       State,
       Or<Input, null>,
@@ -203,11 +212,18 @@ export const game = <
       NoInfer<Value>,
       Command,
       NoInfer<Summary>,
-      NoInfer<Types<Options, PlayerOptions, Timer | LobbyTimer, Args, Event, Effect, Data, Lobby>>,
+      NoInfer<Types<Options, PlayerOptions, Timer | LobbyTimer, Args, Event, Effect, Data, Lobby, Saved>>,
       Hint
     >
 ): Game<
-  { state: State; lobby: Lobby; options: Options; playerOptions: PlayerOptions; timer: Timer | LobbyTimer },
+  {
+    state: State
+    lobby: Lobby
+    options: Options
+    playerOptions: PlayerOptions
+    timer: Timer | LobbyTimer
+    saved: Saved
+  },
   Input,
   Or<View, "view" extends Members ? Shown : State> | ("lobbyView" extends Members ? never : Before<Players>),
   Or<Sent<Moves> | Sent<LobbyMoves>, any>,

@@ -1,12 +1,13 @@
 /** `hostless backup`: saves all rooms of running servers in one file. */
 import { Args, Command } from "@effect/cli"
-import { Clock, Console, Effect, Exit, Random } from "effect"
+import { Clock, Console, Effect, Exit, Random, Stream } from "effect"
 import type { Answers, BackupPage } from "../../protocol/BackupCalls.ts"
 import type { Unreadable } from "../../protocol/Operation.ts"
 import * as OutputFile from "../cli/OutputFile.ts"
 import * as BackupFile from "./backend/BackupFile.ts"
 import { complain, connect, type Connection, flag, target } from "./backend/Calling.ts"
 import * as Progress from "./backend/Progress.ts"
+import { countPlayers, playerPages } from "./backend/StoredPlayers.ts"
 
 const options = {
   file: Args.withDescription(
@@ -79,20 +80,27 @@ const save = Effect.fnUntraced(function*({ file, stop, ...given }: Command.Comma
   const continued = rooms
   const setAsideAfter = (after: string | null) => ask("backup-set-aside", { after })
   yield* addAll(yield* setAsideAfter(null), setAsideAfter)
+  // The players come last, so every result is either waiting in a saved room or part of their data.
+  let players = 0
+  yield* Stream.runForEach(playerPages(ask), (lines) => {
+    players += lines.length
+    return Effect.zipRight(writer.add(lines), hold("keep"))
+  })
   // The earlier backup may hold the only copy of the rooms that this one lacks.
   const path = unreadable.length > 0 && OutputFile.holdsData(file) ? `${file}.incomplete` : file
   const keptAs = path === file ? yield* nameForEarlier(file, first) : null
   yield* writer.finish(path, keptAs)
   yield* hold("finish")
-  return { path, keptAs, rooms, setAside: rooms - continued, unreadable }
+  return { path, keptAs, players, rooms, setAside: rooms - continued, unreadable }
 }, Effect.scoped)
 
 export const command = Command.make("backup", options, (given) =>
   Effect.gen(function*() {
-    const { keptAs, path, rooms, setAside, unreadable } = yield* save(given)
+    const { keptAs, path, players, rooms, setAside, unreadable } = yield* save(given)
     yield* Console.log(
       `Saved ${Progress.count(rooms)} in ${path}. It contains hidden information and account ids.`
     )
+    if (players > 0) yield* Console.log(`It also has the data of ${countPlayers(players)}.`)
     if (path !== given.file) yield* Console.log(`${given.file} still holds the earlier backup.`)
     if (keptAs !== null) yield* Console.log(`The earlier backup is of other rules, so it was kept as ${keptAs}.`)
     if (setAside > 0) {

@@ -25,6 +25,7 @@ import { gameOf } from "../look/replay/Files.ts"
 import * as BackendToken from "../node/BackendToken.ts"
 import * as NodeOptions from "../node/NodeOptions.ts"
 import * as Calling from "./backend/Calling.ts"
+import { describePlayers, rehearsePlayers } from "./backend/StoredPlayers.ts"
 import { describe, failed, type Judge, judgeOf, type Result } from "./RehearsalReport.ts"
 
 /** A running node may replace a file between the listing and the read. */
@@ -186,14 +187,25 @@ export const command = Command.make("rehearse", options, (given) =>
       : database === null
       ? { place: directory, rooms: yield* inDirectory(expandHome(directory), game, cluster, judge) }
       : { place: "The database", rooms: judgeAll(yield* (yield* runners).inDatabase(database, game, cluster), judge) }
-    if (rooms.length === 0) {
+    const players = game.remembers === undefined ? undefined : yield* Effect.mapError(
+      rehearsePlayers(
+        game,
+        cluster,
+        Option.isSome(given.url) ? { server: given } : database === null ? { directory } : { database }
+      ),
+      (detail) => new RehearsalError({ detail })
+    )
+    if (rooms.length === 0 && !players?.count) {
       return yield* new RehearsalError({
         detail: `${place} holds no room that version ${game.version} of ${game.name} would continue. `
           + "Check the game's migrations, and give the server's --data-dir or --storage, and its --cluster."
       })
     }
-    const isSound = () => rooms.every(({ outcome }) => outcome !== "failed")
-    yield* Figures.printReport(given, () => describe(game, rooms), isSound)({ rooms })
+    const isSound = () => rooms.every(({ outcome }) => outcome !== "failed") && !players?.failures
+    yield* Figures.printReport(given, () => describe(game, rooms) + describePlayers(players), isSound)({
+      rooms,
+      ...players && { players }
+    })
   }).pipe(Effect.provide(RuleTimeouts.layer), Effect.catchAll(ExitCode.complain))).pipe(
     Command.withDescription("Tries new rules on the stored rooms without writing, and lists those that would fail.")
   )

@@ -5,6 +5,7 @@ import type { Restored } from "../../protocol/Operation.ts"
 import * as BackupFile from "./backend/BackupFile.ts"
 import { complain, connect, flag, target } from "./backend/Calling.ts"
 import * as Progress from "./backend/Progress.ts"
+import { restorePlayers } from "./backend/StoredPlayers.ts"
 
 const options = {
   file: Args.withDescription(Args.text({ name: "file" }), "a file from \"hostless backup\""),
@@ -26,7 +27,7 @@ const page = Sink.foldWeighted({
 
 const restore = Effect.fnUntraced(
   function*({ continues, file, ...given }: Command.Command.ParseConfig<typeof options>) {
-    const { game, lines, rooms, version } = yield* BackupFile.read(file)
+    const { game, lines, players, rooms, version } = yield* BackupFile.read(file)
     const ask = yield* connect(given)
     const pages = lines.pipe(Stream.transduce(page), Stream.map(Chunk.toReadonlyArray))
     const sample = Option.getOrElse(yield* Stream.runHead(pages), () => [])
@@ -46,7 +47,8 @@ const restore = Effect.fnUntraced(
       if (done < rooms) yield* show(`Restored ${done.toLocaleString("en")} of ${Progress.count(rooms)}`)
     })
     yield* Effect.mapError(
-      Stream.runForEach(pages, send),
+      // The players come first, because a room delivers its waiting results at once.
+      Effect.zipRight(restorePlayers(ask, players), Stream.runForEach(pages, send)),
       (problem) => `${problem} The restore is incomplete. To finish it, run the command again with --continue.`
     )
     return (result: Restored): ReadonlyArray<string> => results.get(result) ?? []

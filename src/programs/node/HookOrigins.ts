@@ -1,8 +1,10 @@
 /** Marks the promises, timers and sockets that a server file starts, so that their errors can be told from a node's own. */
+import { Record } from "effect"
 import { AsyncLocalStorage } from "node:async_hooks"
 import { setBounded } from "../../core/data/BoundedMap.ts"
 import type { Hook } from "../../layers/host/backend/HookErrors.ts"
 import { invoke, methodsOver } from "../../services/backend/CallArguments.ts"
+import { playersOver } from "../../services/backend/PlayersClient.ts"
 import type { RoomsClient } from "../../services/backend/RoomsClient.ts"
 import type { RoomsContext, ServerHooks } from "../../services/backend/ServerHooks.ts"
 
@@ -39,13 +41,19 @@ const call = <A, C extends Partial<RoomsContext> & { readonly signal: AbortSigna
   context: C,
   hook: (context: C) => A
 ): A => {
-  const { rooms, signal } = context
+  const { players, rooms, signal } = context
   const own = new AbortController()
   signal.addEventListener("abort", () => origins.run(origin, () => own.abort(signal.reason)))
   // A query builder only begins its work in `then`.
   return origins.run(
     origin,
-    async () => await hook({ ...context, rooms: rooms && outsideRooms(rooms), signal: own.signal })
+    async () =>
+      await hook({
+        ...context,
+        rooms: rooms && outsideRooms(rooms),
+        players: players && playersOver(async (use) => await outside(() => use(players))),
+        signal: own.signal
+      })
   ) as A
 }
 
@@ -57,8 +65,16 @@ export const track = async (load: () => Promise<ServerHooks>): Promise<ServerHoo
     return { hook, tokens: () => [token ?? "", ...recent.keys()] }
   }
   markMicrotasks()
-  const { onAuth, onEffect, onError, onMatchEnd, onUndo } = await origins.run(originOf("file"), load)
+  const { guests, onAuth, onEffect, onError, onMatchEnd, onUndo, routes } = await origins.run(originOf("file"), load)
   return {
+    ...(guests !== undefined && { guests }),
+    ...(routes && {
+      routes: Record.map(
+        routes,
+        (route): (typeof routes)[string] => (request, context) =>
+          call(originOf("routes"), context, (own) => route(request, own))
+      )
+    }),
     ...(onAuth && {
       onAuth: (request) => call(originOf("onAuth", request.token), request, onAuth)
     }),

@@ -97,7 +97,7 @@ export const following = (first: AnyGame, now: () => AnyGame, misfit: (message: 
     known.add(state as object)
     return state
   }
-  const { bot, match, predict, privateView, summary } = first
+  const { bot, match, predict, privateView, remembers, summary } = first
   const game: AnyGame = {
     ...first,
     // A reload may add these rules.
@@ -116,6 +116,8 @@ export const following = (first: AnyGame, now: () => AnyGame, misfit: (message: 
     ...(summary && { summary: (state, seat) => now().summary!(state, seat) }),
     ...(predict && { predict: (view, seat, inputs) => now().predict!(view, seat, inputs) }),
     ...(bot && { bot: (ctx) => now().bot!(ctx) }),
+    ...(remembers &&
+      { remembers: new Proxy({ ...remembers }, { get: (_, name) => Reflect.get(now().remembers!, name) }) }),
     ...(match && {
       match: {
         ...match,

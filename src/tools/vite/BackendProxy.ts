@@ -31,15 +31,16 @@ export const forward = (target: URL, request: IncomingMessage, response: ServerR
   })
   response.once("close", () => forwarded.destroy())
   // Node frames no body of a GET, so the node could read it as a second request.
-  if (method === "POST") request.pipe(forwarded)
+  if (["POST", "PUT", "PATCH"].includes(method!)) request.pipe(forwarded)
   else forwarded.end()
 }
 
-/** A middleware for `path`. The node checks the token. */
+/** A middleware for `prefix`. The node checks the token. */
 export const make =
-  (nodesFor: (request: IncomingMessage) => Promise<ReadonlyArray<DevNode>>): RequestListener => (request, response) =>
+  (nodesFor: (request: IncomingMessage) => Promise<ReadonlyArray<DevNode>>, prefix = path): RequestListener =>
+  (request, response) =>
     void nodesFor(request).then(([node]) => {
       const { pathname, search } = urlOf(request)
       if (node === undefined) refuse(response, 503, noNode)
-      else forward(new URL(path + pathname + search, node.url), request, response)
+      else forward(new URL(prefix + pathname + search, node.url), request, response)
     })

@@ -2,6 +2,7 @@
 import type { IncomingMessage, Server } from "node:http"
 import type { ViteDevServer } from "vite"
 import { isLocalUser, isSameOrigin } from "../../layers/network/sockets/RequestChecks.ts"
+import { routesPath } from "../../protocol/RoutesPath.ts"
 import * as BackendProxy from "./BackendProxy.ts"
 import type { DevSession } from "./DevSession.ts"
 import * as Guests from "./Guests.ts"
@@ -16,7 +17,8 @@ const upgradeKey = Symbol.for("hostless/guests")
 export const add = (
   server: ViteDevServer,
   sessionFor: (request: IncomingMessage) => DevSession,
-  hasBackend: boolean
+  hasBackend: boolean,
+  hasServerFile: boolean
 ): void => {
   const { middlewares, printUrls } = server
   const targets: Guests.Targets = (request) => sessionFor(request).cluster.details
@@ -39,6 +41,9 @@ export const add = (
       response.end(JSON.stringify(urls))
     }, next))
   if (hasBackend) middlewares.use(BackendProxy.path, BackendProxy.make((request) => sessionFor(request).nodes()))
+  if (hasServerFile) {
+    middlewares.use(routesPath, BackendProxy.make((request) => sessionFor(request).nodes(), routesPath))
+  }
   middlewares.use(Guests.path, Guests.make(targets))
   middlewares.use(Inspector.path, Inspector.make(server, sessionFor))
   server.printUrls = () => {

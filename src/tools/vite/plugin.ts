@@ -204,7 +204,7 @@ export const hostless = (options: HostlessOptions): Plugin<HostlessApi> & { read
         return running()
       }
       server.middlewares.use(PrivatePaths.middleware(config))
-      Routes.add(server, sessionFor, backendToken !== undefined)
+      Routes.add(server, sessionFor, backendToken !== undefined, options.server !== undefined)
     },
     load: {
       order: "pre",

@@ -1,5 +1,5 @@
 /**
- * A backup is JSON Lines: a header, the file of each exported room, and a trailer with their number and the SHA-256 of all
+ * A backup is JSON Lines: a header, the file of each exported room, a line for each player, and a trailer with the number of rooms and the SHA-256 of all
  * earlier lines. It is written and read one page at a time.
  */
 import { Effect, Option, Schema, type Scope, Stream } from "effect"
@@ -12,12 +12,12 @@ import { Count, Name } from "../../../protocol/Ids.ts"
 import { formatOfJson, tooNew } from "../../../protocol/StoredFormat.ts"
 
 /** Raise it with every change that an older release would misread. */
-const format = 1
+const format = 2
 /** Twice that of the largest room. */
 const lineLengthMax = 12 * 2 ** 20
 
 const Header = Schema.Struct({
-  hostlessBackup: Schema.Literal(format),
+  hostlessBackup: Schema.Literal(1, format),
   game: Name,
   version: Count,
   atMs: Count
@@ -32,6 +32,7 @@ export const startsLikeBackup = (start: Buffer): boolean =>
   decoderFor(start).decode(start).startsWith("{\"hostlessBackup\"")
 
 const isRoom = (line: string): boolean => line.startsWith("{\"hostlessRoom\"")
+const isPlayer = (line: string): boolean => line.startsWith("{\"hostlessPlayer\"")
 
 const attemptAt = (verb: string, path: string) => <A>(run: () => Promise<A>): Effect.Effect<A, string> =>
   Effect.tryPromise({ try: run, catch: (error) => `Cannot ${verb} ${path} (${(error as Error).message}).` })
@@ -60,7 +61,7 @@ export const create = Effect.fnUntraced(function*(path: string): Effect.fn.Retur
     })
   return {
     begin: (header) => append([JSON.stringify({ hostlessBackup: format, ...header })]),
-    add: (rooms) => Effect.map(append(rooms), () => void (count += rooms.length)),
+    add: (rooms) => Effect.map(append(rooms), () => void (count += rooms.filter(isRoom).length)),
     finish: (target, keptAs) =>
       attempt(async () => {
         await file.appendFile(`${JSON.stringify({ rooms: count, sha256: hash.digest("hex") })}\n`)
@@ -75,6 +76,7 @@ export const create = Effect.fnUntraced(function*(path: string): Effect.fn.Retur
 export interface Backup extends Header {
   readonly rooms: number
   readonly lines: Stream.Stream<string, string>
+  readonly players: Stream.Stream<string, string>
 }
 
 /** Reads no further than it is asked to. */
@@ -95,7 +97,7 @@ async function* linesOf(file: FileHandle): AsyncGenerator<string> {
 }
 
 /** Returns a sentence about the file if it is not a whole backup. */
-const verify = async (file: FileHandle): Promise<Omit<Backup, "lines"> | string> => {
+const verify = async (file: FileHandle): Promise<Omit<Backup, "lines" | "players"> | string> => {
   const { buffer } = await file.read(Buffer.alloc(64), 0, 64, 0)
   if (!startsLikeBackup(buffer)) return "is not a backup of hostless."
   const hash = createHash("sha256")
@@ -111,7 +113,7 @@ const verify = async (file: FileHandle): Promise<Omit<Backup, "lines"> | string>
       continue
     } else if (isRoom(line)) {
       rooms++
-    } else {
+    } else if (!isPlayer(line)) {
       trailer = Option.getOrNull(parseTrailer(line))
       if (trailer !== null) continue
     }
@@ -142,5 +144,5 @@ export const read = Effect.fnUntraced(function*(path: string): Effect.fn.Return<
   const lines = Stream.suspend(() =>
     Stream.fromAsyncIterable(linesOf(file), (error) => `Cannot read ${path} (${(error as Error).message}).`)
   )
-  return { ...found, lines: Stream.filter(lines, isRoom) }
+  return { ...found, lines: Stream.filter(lines, isRoom), players: Stream.filter(lines, isPlayer) }
 })

@@ -1,6 +1,7 @@
 /** Turns `hostless play` into a node of a dev server (see `protocol/DevChannel.ts`). */
-import { Effect, type Layer, type Queue, Schedule, Schema, type Scope } from "effect"
+import { Effect, Layer, type Queue, Schedule, Schema, type Scope } from "effect"
 import { readFileSync, realpathSync } from "node:fs"
+import { resolve } from "node:path"
 import { pathToFileURL } from "node:url"
 import { type Development, withDevelopment } from "../../../core/host/faults/Development.ts"
 import { phaseOf } from "../../../core/room/Phase.ts"
@@ -9,6 +10,7 @@ import { isVacant } from "../../../core/room/Vacancies.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import * as RuleWarnings from "../../../games/RuleWarnings.ts"
 import { DevRooms } from "../../../layers/http/inspection/DevRooms.ts"
+import * as PlayerDatabaseShared from "../../../layers/storage/sqlite/PlayerDatabaseShared.ts"
 import type { Answer, Checkpoint, Heads, Problem, Request } from "../../../protocol/DevChannel.ts"
 import { stateGuard } from "../../../protocol/Validation.ts"
 import { Replica } from "../../../services/host/Replica.ts"
@@ -145,6 +147,8 @@ const following = (first: AnyGame, now: () => AnyGame): AnyGame => ({
 const needingRestart = (first: AnyGame, next: AnyGame): ReadonlyArray<string> =>
   Reloading.needingRestart(first, next, first.prediction ? ["State"] : [])
 
+/** Below the project's directory. It outlasts the dev server. */
+const playersFile = "node_modules/.cache/hostless/players.sqlite"
 const botsEveryMs = 500
 const loadMsMax = 30_000
 const startMsMax = 20_000
@@ -199,7 +203,7 @@ export class DevNode {
     this.current = this.prepared = first
     this.timelines = new DevRooms({ quietly })
     this.checkpoints = makeCheckpoints(this.timelines, () => rooms.hosted())
-    this.layer = this.timelines.layer
+    this.layer = Layer.merge(this.timelines.layer, PlayerDatabaseShared.layer(resolve(playersFile)))
     const hooks: Development = { status: () => this.status, trying, showing, failed: this.failed }
     this.game = this.timelines.measured(withDevelopment(following(first.game, () => this.current.game), hooks))
   }

@@ -130,6 +130,24 @@ describe.skipIf(findChromium() === null)("the inspector (skipped without Chromiu
     await frame.getByText("hello,mended").waitFor()
   })
 
+  test("still shows a recorded failure once an earlier one is fixed", async () => {
+    const project = notesProject()
+    const rules = join(project, "game.ts")
+    const { page } = await open(await startInspector(project), desktop)
+    const frame = page.frameLocator("iframe")
+    await send(page, "chat", { text: "hello" })
+    await frame.getByText("hello").waitFor()
+    await press(frame, "Fail")
+    await tab(page, "Failures")
+    await showsAsText(page, ".failures")
+    edit(rules, /chat\.push(\(text\)\),\n[^]*)\(\{ chat \}\),/, `chat.broken$1({ chat: [...chat, "edited"] }),`)
+    await frame.getByText("hello,edited").waitFor()
+    await press(page, "Open in the app")
+    await page.locator(".failure h3", { hasText: "moves.chat failed" }).waitFor()
+    edit(rules, "chat.broken", "chat.push")
+    await page.locator(".failure h3", { hasText: "moves.fail failed" }).waitFor()
+  })
+
   test("finds, inspects, repairs and deletes the rooms of a live server", async () => {
     const [project, token] = [notesProject(), "the-operators-backend-token"]
     const files = ["--game", join(project, "game.ts"), "--server", join(project, "server.js")]

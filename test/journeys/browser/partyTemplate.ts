@@ -50,12 +50,12 @@ const shows = (page: Page, ...lines: ReadonlyArray<Line>) =>
     return JSON.stringify(shown) === JSON.stringify(lines) || null
   }, { timeoutMs: 40_000 })
 
-const guess = async (page: Page, text: string): Promise<void> => {
+export const guess = async (page: Page, text: string): Promise<void> => {
   await page.getByRole("textbox", { name: "Your guess" }).fill(text)
   await press(page, "Guess")
 }
 
-const pickWord = async (page: Page): Promise<string> => {
+export const pickWord = async (page: Page): Promise<string> => {
   await page.locator(".choosing button").last().click()
   await page.locator(".easel").waitFor()
   return (await page.locator(".word").textContent())!

@@ -43,7 +43,7 @@ export interface RoomResult<G extends AnyGame> {
 const connecting = { room: null, error: null }
 
 /**
- * Connects while the component is mounted. It connects again if `game`, `room`, `resume`, `code`, `unlisted`, `quickMatch`, `spectate`, `key` or a `url` that is not
+ * Connects while the component is mounted. It connects again if `game`, `room`, `resume`, `code`, `unlisted`, `party`, `quickMatch`, `spectate`, `key` or a `url` that is not
  * a function changes. The other options are read when it connects.
  */
 export const useRoom = <G extends AnyGame>(options: Omit<ConnectOptions<G>, "signal">): RoomResult<G> => {
@@ -57,6 +57,7 @@ export const useRoom = <G extends AnyGame>(options: Omit<ConnectOptions<G>, "sig
     options.spectate,
     options.code,
     options.unlisted,
+    options.party,
     options.quickMatch
   ])
   useEffect(() => {

@@ -32,3 +32,4 @@ export {
   useSeat,
   useView
 } from "./hooks.ts"
+export { useLeaderboard, usePlayer, useSearchSeconds } from "./playerHooks.ts"

@@ -59,7 +59,8 @@ const started = async <Client>(client: Deferred.Deferred<Client>): Promise<Clien
 }
 
 /** With guests alone, a client that is no guest has nothing to sign in with. */
-const guestsOnly = (): unknown => refuse("This game admits only guests, so connect without a token.")
+const guestsOnly = (): unknown =>
+  refuse("This server has no onAuth, and admits only guests. Connect with hostless/client, and without a token.")
 
 const noteAccount = (result: unknown): Effect.Effect<void> =>
   Effect.map(LoggedAccounts, (note) => {

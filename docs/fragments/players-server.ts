@@ -1,0 +1,3 @@
+import { defineServer } from "hostless/server"
+
+export default defineServer({ guests: true })

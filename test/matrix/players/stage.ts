@@ -1,0 +1,119 @@
+/** Runners and gateways whose players are in a real SQLite file. */
+import { Effect, Layer } from "effect"
+import assert from "node:assert/strict"
+import { mkdtempSync, rmSync } from "node:fs"
+import { tmpdir } from "node:os"
+import { join } from "node:path"
+import { DatabaseSync } from "node:sqlite"
+import type { GameRoom, Leaderboard, LeaderboardOptions, OwnPlayer } from "../../../src/browser/client/index.ts"
+import { leaderboardIn, playerIn } from "../../../src/browser/client/players.ts"
+import type { AnyGame } from "../../../src/entries/games.ts"
+import * as PlayersStored from "../../../src/layers/host/players/PlayersStored.ts"
+import * as PlayerDatabaseShared from "../../../src/layers/storage/sqlite/PlayerDatabaseShared.ts"
+import { refuse, type ServerHooks } from "../../../src/server/index.ts"
+import { ofServer } from "../../../src/services/clients/Capacity.ts"
+import { Supervisor } from "../../../src/services/node/Supervisor.ts"
+import { WebStorage } from "../../layers/tab/evenings/Browser.ts"
+import { Thread, type World } from "../../layers/tab/evenings/World.ts"
+import type { JoinOptions } from "../harness/Driver.ts"
+import type { Running } from "../harness/Running.ts"
+import { type Options, story } from "../ways.ts"
+import type { Doubles } from "./game.ts"
+
+export type Page = GameRoom<typeof Doubles>
+
+const usualHooks: ServerHooks = {
+  guests: true,
+  onAuth: ({ token }) => token === null ? refuse("Sign in.") : { id: token }
+}
+
+export class Stage {
+  private readonly browsers = new Map<string, WebStorage>()
+
+  constructor(
+    readonly running: Running,
+    readonly world: World,
+    readonly logs: ReadonlyArray<string>,
+    private readonly file: string
+  ) {}
+
+  /** Opens the player's page, as a guest unless the options have a token. */
+  readonly open = (name: string, options: JoinOptions): Promise<Page> =>
+    this.running.visit(name, { ...this.browserOf(name), room: undefined, ...options }) as Promise<Page>
+
+  readonly search = async (name: string, options: JoinOptions = {}): Promise<Page> => {
+    const page = await this.open(name, { quickMatch: true, ...options })
+    page.setReady()
+    return page
+  }
+
+  readonly until = async (holds: () => boolean, withinMs = 20_000): Promise<void> =>
+    assert.ok(await this.world.until(holds, withinMs), `${holds}`)
+
+  readonly playing = (pages: ReadonlyArray<Page>, withinMs?: number): Promise<void> =>
+    this.until(() => pages.every(({ id, match }) => id === pages[0]!.id && match?.stage === "playing"), withinMs)
+
+  readonly match = async (...names: ReadonlyArray<string>): Promise<ReadonlyArray<Page>> => {
+    const pages = await Promise.all(names.map((name) => this.search(name)))
+    await this.playing(pages)
+    return pages
+  }
+
+  readonly win = async (page: Page): Promise<void> => {
+    await page.moves.win(teamOf(page))
+    await this.world.sleep(1_000)
+  }
+
+  readonly player = (
+    name: string,
+    token: string | null = null
+  ): Promise<OwnPlayer<typeof Doubles["~types"]["saved"]>> =>
+    playerIn({ ...this.reader(name), token }, new Thread(this.world).clock)
+
+  readonly board = (name: string, query: Omit<LeaderboardOptions, "game">): Promise<Leaderboard> =>
+    leaderboardIn({ ...this.reader(name), ...query }, new Thread(this.world).clock)
+
+  readonly query = (sql: string): ReadonlyArray<Record<string, unknown>> => {
+    using database = new DatabaseSync(this.file)
+    return database.prepare(sql).all().map((row) => ({ ...row }))
+  }
+
+  readonly redeploy = async (game: AnyGame): Promise<void> => {
+    await this.running.redeploy({ game, services: servicesOf(game, this.file) })
+    await this.running.settle()
+  }
+
+  readonly browserOf = (name: string): { readonly storage: WebStorage; readonly token: null } => {
+    if (!this.browsers.has(name)) this.browsers.set(name, new WebStorage())
+    return { storage: this.browsers.get(name)!, token: null }
+  }
+
+  private reader(name: string) {
+    const endpoints = async () => this.running.servers.endpoints(name, {})
+    return { ...this.browserOf(name), game: this.running.release.game, transport: { endpoints } }
+  }
+}
+
+export const teamOf = ({ players }: Page): number => players.find(({ self }) => self)!.team!
+
+const servicesOf = (game: AnyGame, file: string): Layer.Layer<never> =>
+  PlayersStored.layer(game, "test", () => Effect.die("no database")).pipe(
+    Layer.provide([PlayerDatabaseShared.layer(file), Layer.fresh(Supervisor.layer)])
+  )
+
+export const staged = async (
+  game: AnyGame,
+  tell: (stage: Stage) => Promise<void>,
+  { hooks = usualHooks, ...options }: Pick<Options, "limitMs" | "nodes" | "seed"> & { readonly hooks?: ServerHooks } =
+    {}
+): Promise<void> => {
+  const directory = mkdtempSync(join(tmpdir(), "hostless-players-"))
+  const file = join(directory, "players.sqlite")
+  // A server's usual limit. Each party waits in a room of its own.
+  const release = { roomsMax: ofServer.rooms, services: servicesOf(game, file) }
+  await story("runners", game, hooks, (running, world, logs) => tell(new Stage(running, world, logs, file)), {
+    release,
+    ...options
+  })
+    .finally(() => rmSync(directory, { recursive: true }))
+}

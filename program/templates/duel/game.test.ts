@@ -133,3 +133,10 @@ test.each(["quick", "heavy", "block"] as const)("the bot beats a player who only
   }
   expect(room.result.winner).toBe(2)
 }, 60_000)
+
+test("a player who leaves a rated match loses it", () => {
+  const room = testRoom(game, { players: ["Ada", "Bo"], queued: true })
+  room.leave(1)
+  expect(room.rating(1)).toBeLessThan(1000)
+  expect(room.leaderboard("rating")[0]).toEqual({ name: "Bo", score: room.rating(2) })
+})

@@ -50,6 +50,8 @@ export default game({
   // Clients run `step` and the timers ahead of the host, and roll back when the opponent surprises them.
   prediction: true,
   players: { min: 2, max: 2 },
+  // Quick match pairs players of similar rating. A match against a bot is not rated.
+  queue: { rated: true, botsAfterMs: 20_000 },
   Options: Schema.Struct({ roundsToWin: Schema.Int.pipe(Schema.between(1, 5)) }),
   defaults: { roundsToWin: 2 },
   State,

@@ -132,3 +132,13 @@ test("thirty players get their own avatars, short rounds and a fair share for dr
   }
   expect(drawers).toEqual(room.seats.slice(0, 2 * rules.turnsPerRound))
 })
+
+test("a match counts for everybody, and the next one shows their wins", () => {
+  const room = testRoom(game, { players, options: { rounds: 1 }, savedData: [{ games: 3, wins: 2, points: 0 }] })
+  room.state.players[bo].score = 100
+  room.sleep(3_600_000)
+  expect(room.saved(bo)).toEqual({ games: 1, wins: 1, points: 100 })
+  expect(room.leaderboard("wins")).toEqual([{ name: "Ada", score: 2 }, { name: "Bo", score: 1 }])
+  room.start()
+  expect(room.view.players[bo].wins).toBe(1)
+})

@@ -7,7 +7,7 @@
 import { game, move, type PlayerContext, timer } from "hostless/games"
 import { z } from "zod"
 import { bot } from "./bot.ts"
-import { AccountData, Avatar, Choice, Guess, Lobby, Piece, PrivateView, Rounds, Seat, State, View } from "./schemas.ts"
+import { Avatar, Choice, Guess, Lobby, Piece, PrivateView, Rounds, Saved, Seat, State, View } from "./schemas.ts"
 import { avatarsOf, rules, tickRate } from "./settings.ts"
 import { choose, drawMs, endTurn, guess, isDeserted, isGuessed } from "./turns.ts"
 
@@ -29,7 +29,6 @@ export default game({
   lateJoin: true,
   Options: z.object({ rounds: Rounds }),
   defaults: { rounds: 2 },
-  AccountData,
   State,
   setup: () => ({
     players: {},
@@ -45,7 +44,7 @@ export default game({
   join: (state, ctx) => {
     const { lobby, name, seat } = ctx
     lobby.avatars = { ...lobby.avatars, ...avatarsOf(lobby.avatars, ctx.players) }
-    const wins = ctx.account(seat)?.data.wins ?? 0
+    const { wins } = ctx.saved(seat)
     state.players[seat] = { name, avatar: lobby.avatars[seat], score: 0, gained: 0, drewIn: 0, isAway: false, wins }
     if (state.phase === "waiting") ctx.after(0, "phase")
   },
@@ -136,5 +135,20 @@ export default game({
   PrivateView,
   privateView: ({ choices, drawer, word }, seat) => seat === drawer ? { choices, word } : { choices: [], word: "" },
   scores: ({ players }) => Object.fromEntries(Object.entries(players).map(([seat, { score }]) => [seat, score])),
-  bot
+  bot,
+
+  Saved,
+  savedDefaults: { games: 0, wins: 0, points: 0 },
+  /** Runs exactly once for each player of a match. */
+  settle: (saved, { players, winners }, seat) => {
+    saved.games++
+    saved.points += players.find((player) => player.seat === seat)?.score ?? 0
+    if (winners.includes(seat)) saved.wins++
+  },
+  mergeSaved: (saved, guest) => {
+    saved.games += guest.games
+    saved.wins += guest.wins
+    saved.points += guest.points
+  },
+  leaderboards: { wins: ({ wins }) => wins || null }
 })

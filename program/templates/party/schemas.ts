@@ -22,8 +22,8 @@ export type Stroke = z.infer<typeof Stroke>
 export const Piece = Stroke.extend({ points: z.array(Point).min(1).max(rules.pointsPerPiece), continues: z.boolean() })
 export type Piece = z.infer<typeof Piece>
 
-/** What `onAuth` in server.ts passes to the rules. */
-export const AccountData = z.object({ wins: z.int() })
+/** What the servers remember about each player. */
+export const Saved = z.object({ games: z.int(), wins: z.int(), points: z.int() })
 
 /** This outlasts matches, and everyone sees it. */
 export const Lobby = z.object({

@@ -1,20 +1,11 @@
 /** Runs the built game as a server. Arguments are passed on to `hostless serve`. See "Ship a game" in hostless's docs. */
-import { existsSync } from "node:fs"
 
-const serverFile = "dist-node/server.js"
-const hasAccounts = existsSync(serverFile)
-
-// Without the server file, anybody could join.
-if (process.env.AUTH_JWKS_URL && !hasAccounts) {
-  console.error(`AUTH_JWKS_URL is set, but ${serverFile} is missing. Set VITE_TOKEN_URL in .env.production, and build.`)
-  process.exit(1)
-}
 // Machines on Fly reach each other only at this IPv6 address.
 if (process.env.FLY_PRIVATE_IP && process.env.GAME_STORAGE?.startsWith("postgres")) {
   process.env.GAME_ADVERTISE ||= process.env.FLY_PRIVATE_IP
 }
 
-const files = ["--game", "dist-node/game.js", "--app", "dist", ...hasAccounts ? ["--server", serverFile] : []]
+const files = ["--game", "dist-node/game.js", "--app", "dist", "--server", "dist-node/server.js"]
 process.argv.splice(2, 0, "serve", ...files, "--share")
 // The server runs in this process, so that it receives the platform's SIGTERM.
 await import("./node_modules/hostless/bin/hostless.js")

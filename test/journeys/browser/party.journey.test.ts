@@ -22,8 +22,8 @@ describe.skipIf(findChromium() === null || !hasPostgres)(
     test("the drawing outlives its server, and the result reaches the leaderboard", async () => {
       const project = await installScripted("party")
       writeFileSync(join(project, ".env.production"), `VITE_TOKEN_URL=/token\nVITE_GAME_KEY=${key}\n`)
-      const [{ env, nodes, sql, url }] = await Promise.all([
-        partyBackend(project),
+      const [{ database, env, nodes, sql, url }] = await Promise.all([
+        partyBackend(),
         complete(project, "npm", "run", "build")
       ])
       const lan = new Lan()
@@ -32,7 +32,7 @@ describe.skipIf(findChromium() === null || !hasPostgres)(
       const start = (name: string, address = lan.nextAddress()) => {
         const place = ["--name", name, "--ip", address, "--http-port", "8080", "--cluster", lan.cluster]
         const args = ["serve", ...files, ...place, "--share", "--origin", url, "--trust-proxy"]
-        const settings = { ...env, GAME_KEY: key, GAME_STORAGE: env.DATABASE_URL }
+        const settings = { ...env, GAME_KEY: key, GAME_STORAGE: database }
         return new RealNode(name, address, args, settings, [node, join(project, "node_modules/.bin/hostless")]).up()
       }
       nodes.push(...await Promise.all(["one", "two", "three"].map((name) => start(name))))
@@ -42,8 +42,7 @@ describe.skipIf(findChromium() === null || !hasPostgres)(
 
       const errors: Array<Array<string>> = []
       const open = async (who: string, link = url) => {
-        // The TV takes no seat, so it can share Ada's account with her phone.
-        const value = who === "TV" ? "ada" : who.toLowerCase()
+        const value = who.toLowerCase()
         const cookie = {
           name: "user",
           value,
@@ -53,29 +52,35 @@ describe.skipIf(findChromium() === null || !hasPostgres)(
           httpOnly: true,
           secure: false
         }
-        const storageState = { cookies: who === "" ? [] : [{ ...cookie, sameSite: "Lax" as const }], origins: [] }
+        // The TV and Bo are guests.
+        const storageState = {
+          cookies: who === "TV" || who === "Bo" ? [] : [{ ...cookie, sameSite: "Lax" as const }],
+          origins: []
+        }
         const screen = who === "TV" ? { viewport: tvSize } : { viewport: phoneSize, hasTouch: true, isMobile: true }
         const opened = await browser.open(link, { ...screen, storageState })
         errors.push(opened.errors)
         return opened.page
       }
-      for (const who of ["", "forger"]) {
-        const page = await open(who)
-        await enter(page, "Eve", "K7M-4QX")
-        await page.getByText("Please sign in to play.").waitFor()
-        await page.close()
-      }
+      const forger = await open("forger")
+      await enter(forger, "Eve", "K7M-4QX")
+      await forger.getByText("Please sign in to play.").waitFor()
+      await forger.close()
       const scores = await playParty({
         open,
         needsAdmission: false,
         kill: (host, tv) => nodes.find(({ name }) => name === host)!.kill().then(() => tv)
       })
 
-      const expected = scores.map(({ name, points }, place) => (
-        { account: name.toLowerCase(), name, games: 1, wins: Number(place === 0 && points > scores[1]!.points), points }
+      const best = scores[0]!.points
+      const expected = scores.map(({ name, points }) => (
+        { name, saved: { games: 1, wins: Number(points === best && best > scores.at(-1)!.points), points } }
       ))
-      await eventually("the result", async () => (await sql("SELECT * FROM results"))[0] ?? null)
-      assert.deepEqual(new Set(await sql("SELECT * FROM leaderboard")), new Set(expected))
+      const settled = await eventually("the result", async () => {
+        const rows = await sql("SELECT name, saved::json FROM hostless_players WHERE saved IS NOT NULL")
+        return rows.length === scores.length ? rows : null
+      })
+      assert.deepEqual(new Set(settled), new Set(expected))
       assert.deepEqual(errors.flat().filter((error) => !/net::ERR_|WebSocket connection|status of 401/.test(error)), [])
     })
   }

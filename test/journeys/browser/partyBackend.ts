@@ -1,10 +1,8 @@
 /** What surrounds the `party` template in production: an identity provider, a database and a load balancer. */
 import { generateKeyPairSync, type KeyObject, sign } from "node:crypto"
 import { once } from "node:events"
-import { readFileSync } from "node:fs"
 import { createServer, type IncomingMessage, request, type ServerResponse } from "node:http"
 import { type AddressInfo, connect } from "node:net"
-import { join } from "node:path"
 import { onTestFinished } from "vitest"
 import type { RealNode } from "../process/nodes.ts"
 import { postgres, session } from "../process/postgres.ts"
@@ -19,10 +17,9 @@ const jwt = (key: KeyObject, claims: object): string => {
 }
 
 /** `/token` signs in the account in the cookie `user`, but signs the token of `forger` with an unknown key. */
-export const partyBackend = async (project: string) => {
+export const partyBackend = async () => {
   const [{ privateKey, publicKey }, database] = [keyPair(), await postgres()]
   const sql = await session(database.url)
-  await sql(readFileSync(join(project, "leaderboard.sql"), "utf8"))
   const nodes: Array<RealNode> = []
   let turn = 0
   const nextNode = () => {
@@ -55,6 +52,6 @@ export const partyBackend = async (project: string) => {
   await once(server.listen(0, "127.0.0.1"), "listening")
   onTestFinished(() => void server.close().closeAllConnections())
   const url = `http://localhost:${(server.address() as AddressInfo).port}/`
-  const env = { AUTH_JWKS_URL: `${url}jwks`, AUTH_ISSUER: url, AUTH_AUDIENCE: "party", DATABASE_URL: database.url }
-  return { env, nodes, sql, tokenOf, url }
+  const env = { AUTH_JWKS_URL: `${url}jwks`, AUTH_ISSUER: url, AUTH_AUDIENCE: "party" }
+  return { database: database.url, env, nodes, sql, tokenOf, url }
 }

@@ -3,7 +3,6 @@ import { strict as assert } from "node:assert"
 import { readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { describe, test } from "vitest"
-import { complete } from "../process/commands.ts"
 import { eventually, node, Run } from "../process/nodes.ts"
 import { hasPostgres } from "../process/postgres.ts"
 import { browsing } from "./browsing.ts"
@@ -17,7 +16,7 @@ describe.skipIf(findChromium() === null)("the party template (skipped without Ch
 
   test.skipIf(!hasPostgres)("the dev server runs the server file, and restarts when it changes", async () => {
     const project = await installTemplate("party")
-    const { env, tokenOf } = await partyBackend(project)
+    const { env, tokenOf } = await partyBackend()
     const settings = { ...env, VITE_TOKEN_URL: `data:,${tokenOf("ada")}` }
     const launcher = [node, join(project, "node_modules/.bin/vite"), project] as const
     const vite = new Run(["--host", "127.0.0.1", "--port", "0"], settings, launcher)
@@ -34,27 +33,5 @@ describe.skipIf(findChromium() === null)("the party template (skipped without Ch
     assert.notEqual(edited, source)
     writeFileSync(file, edited)
     await page.getByText("Please sign in to play.").waitFor()
-  })
-
-  test.skipIf(!hasPostgres)("a result that is delivered twice counts once", async () => {
-    const project = await installTemplate("party")
-    const { env, sql } = await partyBackend(project)
-    writeFileSync(join(project, ".env.production"), "VITE_TOKEN_URL=/token\n")
-    await complete(project, "npm", "run", "build")
-    const result = { winner: 1, players: [{ seat: 1, id: "ada", name: "Ada", score: 500 }, { seat: 2, id: null }] }
-    const script = `const { default: { onMatchEnd } } = await import(${
-      JSON.stringify(join(project, "dist-node/server.js"))
-    })
-      for (const key of ["a", "a", "b"]) await onMatchEnd(${JSON.stringify(result)}, { key })
-      process.exit()`
-    const run = new Run(["--input-type=module", "--eval", script], env, [node])
-    assert.equal((await run.end()).code, 0, run.stderr)
-    assert.deepEqual(await sql("SELECT * FROM leaderboard"), [{
-      account: "ada",
-      name: "Ada",
-      games: 2,
-      wins: 2,
-      points: 1000
-    }])
   })
 })

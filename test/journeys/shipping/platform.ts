@@ -7,9 +7,9 @@ import { eventually, node, temporaryDirectory } from "../process/nodes.ts"
 import { postgres } from "../process/postgres.ts"
 import { Container } from "./Container.ts"
 import type { Image } from "./dockerfile.ts"
-import { caddyfile, createTables, variables } from "./guide.ts"
+import { caddyfile, variables } from "./guide.ts"
 
-const startDatabase = async (edge: Namespace, project: string) => {
+const startDatabase = async (edge: Namespace) => {
   const { directory, url } = await postgres("127.0.0.1", edge.enter)
   edge.sh(`psql ${url} -c "CREATE USER game PASSWORD 'secret'" -c "CREATE DATABASE game OWNER game"`)
   const [users, ini] = [join(directory, "users"), join(directory, "pgbouncer.ini")]
@@ -21,7 +21,6 @@ const startDatabase = async (edge: Namespace, project: string) => {
   )
   const bouncer = edge.start("pgbouncer", "-u", "postgres", ini)
   await eventually("PgBouncer", async () => bouncer.stderr.includes("process up") || null)
-  edge.sh(`cd ${project}; DATABASE_URL=${variables["DATABASE_URL"]}; ${createTables}`)
 }
 
 /** Returns a function that changes the list of servers. */
@@ -47,7 +46,7 @@ interface StartOptions {
   readonly volume?: string
 }
 
-export const startPlatform = async (project: string) => {
+export const startPlatform = async () => {
   const [edge, house, etc] = [await Namespace.create(), await Namespace.create(), temporaryDirectory()]
   chmodSync(etc, 0o755)
   writeFileSync(join(etc, "hosts"), "127.0.0.1 localhost\n10.0.0.9 game.example login.example\n")
@@ -56,14 +55,14 @@ export const startPlatform = async (project: string) => {
   house.sh("ip address add 203.0.113.7/24 dev eth0; ip link set eth0 up; ip route add default via 203.0.113.1")
   const provider = join(import.meta.dirname, "provider.mjs")
   await edge.start(node, provider, variables["AUTH_ISSUER"]!, variables["AUTH_AUDIENCE"]!).firstLine()
-  await startDatabase(edge, project)
+  await startDatabase(edge)
   const withNames = `mount --bind ${etc}/hosts /etc/hosts; NODE_EXTRA_CA_CERTS=${etc}/root.crt exec "$@"`
   let last = 10
   return {
     /** Where all players are, behind one address. */
     home: house.through("unshare", "--mount", "sh", "-ec", withNames, "sh"),
     route: await startCaddy(edge, etc),
-    sql: (query: string): string => edge.sh(`psql ${variables["DATABASE_URL"]} -Atc "${query}"`).trim(),
+    sql: (query: string): string => edge.sh(`psql ${variables["GAME_STORAGE"]} -Atc "${query}"`).trim(),
     tellProvider: (order: "rotate" | "retire") => edge.sh(`curl --fail --silent http://10.0.0.9:3000/${order}`),
     start: async (image: Image, { apartFrom = [], volume }: StartOptions = {}): Promise<Container> => {
       const [number, network] = [++last, await Namespace.create()]

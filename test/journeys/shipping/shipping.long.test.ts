@@ -30,7 +30,7 @@ describe.skipIf(!canRun)("the shipping guide (needs root, Caddy, PgBouncer, Post
     const newRules = await changed("settings.ts", "guessPoints: 100", "guessPoints: 110")
     const newVersion = await changed("game.ts", "version: 1,", "version: 2, migrations: { 1: (old) => old },")
 
-    const { home, route, sql, start, stop, tellProvider } = await startPlatform(project)
+    const { home, route, sql, start, stop, tellProvider } = await startPlatform()
     let servers = await Promise.all([start(first), start(first)])
     route(servers)
     const crowd = await startCrowd(home, first)
@@ -78,13 +78,13 @@ describe.skipIf(!canRun)("the shipping guide (needs root, Caddy, PgBouncer, Post
     await crowd.ask("leave")
     await eventually(
       "Ada's result",
-      async () => sql("SELECT games FROM leaderboard WHERE account = 'ada'") === "1" || null
+      async () => sql("SELECT saved::json->>'games' FROM hostless_players WHERE account = 'ada'") === "1" || null
     )
   })
 
   test("one machine keeps its match on a volume, through a stop and a kill", { timeout: 900_000 }, async () => {
     const [project, volume] = [await createProject(), temporaryDirectory()]
-    const [image, { home, route, start, stop }] = [await builder(project)(), await startPlatform(project)]
+    const [image, { home, route, start, stop }] = [await builder(project)(), await startPlatform()]
     let server = await start(image, { volume })
     route([server])
     const crowd = await startCrowd(home, image)

@@ -47,18 +47,27 @@ const showBars = (room: Duel, { players, view }: Frame<View | null>) => {
   if (!isDecided) write(byId("clock"), `${Math.ceil(msLeftIn(room) / 1000)}`)
 }
 
+const showSearch = ({ search }: Duel) => {
+  const seconds = search && Math.floor((Date.now() - search.sinceMs) / 1000)
+  write(byId("ready"), search === null ? "Find an opponent" : "Stop searching")
+  write(byId("opponent"), search === null ? "" : `Looking for an opponent… ${seconds} s`)
+}
+
 const showMenu = (room: Duel) => {
   const { ready, stage } = room.match!
   const opponent = room.players.find(({ self }) => !self)
+  const isQuickMatch = room.id.startsWith("quick--")
   const isOpen = stage === "lobby" || stage === "over"
   byId("menu").hidden = !isOpen || room.connection.fault?.canRestart === true || room.connection.isSuperseded === true
   byId("pad").hidden = isOpen || room.seat === null
   byId("watching").hidden = isOpen || room.seat !== null
   byId("join").hidden = room.seat !== null
   byId("lobby").hidden = room.seat === null
-  byId("bots").hidden = opponent !== undefined
-  byId("ready").hidden = opponent === undefined
+  byId("bots").hidden = opponent !== undefined || isQuickMatch
+  byId("ready").hidden = opponent === undefined && !isQuickMatch
+  byId("back").hidden = !isQuickMatch
   write(document.querySelector("h1")!, stage === "over" && resultOf(room) || "Rooftop Duel")
+  if (isQuickMatch && (room.search !== null || opponent === undefined || opponent.bot)) return showSearch(room)
   write(byId("ready"), ready ? "Not ready" : stage === "over" ? "Rematch" : "Ready")
   write(
     byId("opponent"),

@@ -7,6 +7,7 @@ import { painter } from "./draw.ts"
 import { byId, type Duel, showHud } from "./hud.ts"
 import { handleError, loading, queued, showNotices, updating } from "./notices.ts"
 import { particles } from "./particles.ts"
+import { showRating } from "./rating.ts"
 import { speaker } from "./sounds.ts"
 
 const showError = (error: ClientError) => {
@@ -35,13 +36,18 @@ const play = (room: Duel) => {
   })
   room.onError(showError)
   showNotices(room, byId("status"), byId("notice"))
+  showRating(room)
   if (import.meta.env.DEV) showNetworkSliders(room)
 
   const form = document.querySelector("form")!
   form.addEventListener("submit", (event) => {
     event.preventDefault()
-    room.join({ name: String(new FormData(form).get("player")) }).catch(showError)
+    const name = String(new FormData(form).get("player"))
+    const quickMatch = event.submitter?.id === "rated"
+    // In a quick match, being ready means searching.
+    room.join({ name, quickMatch }).then(() => quickMatch && room.setReady(), showError)
   })
+  byId("back").addEventListener("click", () => room.watch("main").catch(showError))
   byId("ready").addEventListener("click", () => room.setReady(!room.match!.ready))
   for (const level of ["easy", "medium", "hard"] as const) {
     document.querySelector(`[value=${level}]`)!.addEventListener("click", () => {

@@ -1,6 +1,7 @@
 /** Before a match and after it. The TV has no seat, so it gets no controls. */
 import { useLobby, useMatch, useMoves, useOptions, usePlayers, useSeat, useView } from "hostless/react"
 import { avatars, avatarsOf, rules } from "../settings.ts"
+import { Leaderboard } from "./Leaderboard.tsx"
 import { Avatar, Podium, Remove } from "./Players.tsx"
 import type { RoomProps } from "./props.ts"
 
@@ -77,6 +78,7 @@ export const Lobby = ({ room }: RoomProps) => {
           </li>
         ))}
       </ul>
+      <Leaderboard />
     </main>
   )
 }

@@ -22,7 +22,7 @@ export const startOver = () => {
 }
 
 /**
- * Gets the JWT that server.ts checks. The client calls this for each connection, and again before the token expires. If
+ * Gets the JWT that server.ts checks, or null for a guest. The client calls this for each connection, and again before the token expires. If
  * your identity provider has an SDK, call that here instead.
  */
 export const token = async (): Promise<string | null> => {

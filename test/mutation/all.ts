@@ -38,6 +38,7 @@ import { mutants as isolated } from "../matrix/isolatedMutants.ts"
 import { mutants as kept } from "../matrix/kept/mutants.ts"
 import { mutants as ledger } from "../matrix/mutants.ts"
 import { mutants as near } from "../matrix/near/mutants.ts"
+import { mutants as players } from "../matrix/players/mutants.ts"
 import { mutants as savedMatches } from "../matrix/savedMatchMutants.ts"
 import { mutants as searches } from "../matrix/searches/mutants.ts"
 import { mutants as seats } from "../matrix/seatMutants.ts"
@@ -82,6 +83,7 @@ const suites = {
   api,
   isolated,
   searches,
+  players,
   seats,
   pages,
   absences,

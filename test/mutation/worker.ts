@@ -37,6 +37,7 @@ import { play as stepless } from "../matrix/idle.ts"
 import { play as isolated } from "../matrix/isolated.ts"
 import { tell as kept } from "../matrix/kept/stories.ts"
 import { play as near } from "../matrix/near/stories.ts"
+import { play as players } from "../matrix/players/stories.ts"
 import { play as savedMatches } from "../matrix/savedMatches.ts"
 import { play as searches } from "../matrix/searches/stories.ts"
 import { play as seats } from "../matrix/seats.ts"
@@ -92,6 +93,7 @@ const plays: Readonly<Record<Suite, Play<never>>> = {
   api,
   isolated,
   searches,
+  players,
   seats,
   pages,
   absences,

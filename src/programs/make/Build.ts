@@ -104,6 +104,9 @@ const warningsOf = ({ game, relay, relayOnly, stun, turn, turnCredentials }: Giv
   ...game.AccountData === undefined ? [] : [
     `${game.name} has AccountData, but nobody signs in between tabs, so join gets no account. Accounts need a server.`
   ],
+  ...(game.remembers ?? game.queue) === undefined ? [] : [
+    `${game.name} has Saved or a queue, but tabs save no data, have no leaderboards and pair nobody. Those need a server.`
+  ],
   ...game.lifetime === undefined ? [] : [
     `${game.name} has a lifetime, but deadlines fire only while a tab is open, and a browser may delete an unused match `
     + "earlier (Safari does after seven days). To keep matches reliably, run the game on a server."

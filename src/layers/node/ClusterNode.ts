@@ -49,7 +49,8 @@ import * as PostgresKeys from "../storage/postgres/PostgresKeys.ts"
 import * as EmbeddedStorage from "./EmbeddedStorage.ts"
 import { statesIn } from "./games/JournalStates.ts"
 import * as OtherGames from "./games/OtherGames.ts"
-import * as LanNode from "./LanNode.ts"
+import type * as LanNode from "./LanNode.ts"
+import { limitsOf } from "./NodeLimits.ts"
 import * as RuleTimeouts from "./RuleTimeouts.ts"
 import { StartError } from "./StartChecks.ts"
 
@@ -130,7 +131,7 @@ const selfOf = (options: Options & Pick<RunnerOptions, "undoVersion">, identity:
       guest: options.guest,
       undoVersion: options.undoVersion
     }),
-    LanNode.limitsOf(options, ofServer),
+    limitsOf(options, ofServer),
     RuleTimeouts.layer,
     Layer.succeed(Deployment, { hasOperator: true, isStored: true }),
     DiskHealth.layer,
@@ -313,5 +314,5 @@ export const serverGatewayLayer = (
     Layer.provideMerge(ClientGatewayUdp.layer),
     Layer.provideMerge(gatewayLayer(options)),
     Layer.provide(ClientGatewayUdp.endpointLayer({ address: options.address, port: options.clientPort })),
-    Layer.provide(LanNode.limitsOf(options, ofServer))
+    Layer.provide(limitsOf(options, ofServer))
   )

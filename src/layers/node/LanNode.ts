@@ -3,8 +3,8 @@ import { type Config, Effect, Layer } from "effect"
 import { join } from "node:path"
 import { tabSettings } from "../../core/tab/Settings.ts"
 import type { AnyGame } from "../../games/Game.ts"
-import { AddressLimits, type PerAddress, usual } from "../../services/clients/AddressLimits.ts"
-import { Capacity, type NodeCapacity, ofPlayer, ofServer } from "../../services/clients/Capacity.ts"
+import type { PerAddress } from "../../services/clients/AddressLimits.ts"
+import { ofPlayer, ofServer } from "../../services/clients/Capacity.ts"
 import type { RaftStorageError } from "../../services/consensus/RaftStorage.ts"
 import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import { Deployment } from "../../services/host/RuleErrors.ts"
@@ -39,9 +39,9 @@ import * as NodeIdentityKept from "../network/identity/NodeIdentityKept.ts"
 import { expandHome } from "../network/identity/UserPath.ts"
 import * as JournalFiles from "../storage/journal/JournalFiles.ts"
 import * as JournalOver from "../storage/journal/JournalOver.ts"
+import { limitsOf } from "./NodeLimits.ts"
 import * as NodeTransport from "./NodeTransport.ts"
 import * as PairFile from "./PairFile.ts"
-import * as ProcessMemory from "./ProcessMemory.ts"
 import * as Rehearsal from "./Rehearsal.ts"
 import * as RuleTimeouts from "./RuleTimeouts.ts"
 import { StartError } from "./StartChecks.ts"
@@ -239,17 +239,6 @@ const engineOf = (
 /** Only games that tick need the warm-up, because a failover stalls their ticks. */
 const rehearsalOf = ({ game, rehearse = false }: Options) =>
   !rehearse || game.ordering === "committed" ? Layer.empty : Rehearsal.layer
-
-/** The node's quotas and capacity. `capacity` supplies the defaults. */
-export const limitsOf = (options: Pick<Options, "perAddress" | "roomsMax" | "screensMax">, capacity: NodeCapacity) =>
-  Layer.mergeAll(
-    ProcessMemory.layer,
-    Layer.succeed(AddressLimits, { ...usual, ...options.perAddress, explicit: options.perAddress ?? {} }),
-    Layer.succeed(Capacity, {
-      screens: options.screensMax ?? capacity.screens,
-      rooms: options.roomsMax ?? capacity.rooms
-    })
-  )
 
 const membersOf = ({ dataDir }: Options) => dataDir === undefined ? Layer.empty : MembersFile.layer(dataDir)
 

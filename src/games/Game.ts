@@ -5,7 +5,7 @@ import type { Rules } from "../core/room/Rules.ts"
 import * as Seats from "../core/room/Seats.ts"
 import type { SeatId } from "../protocol/Ids.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
-import type { Form, GameTypes, PredictionOptions, RewindOptions } from "./form/Form.ts"
+import type { Form, GameTypes, PredictionOptions, ReplaySettings, RewindOptions } from "./form/Form.ts"
 
 export type { Outcome, SeatInput } from "../core/room/Rules.ts"
 
@@ -50,6 +50,7 @@ export interface Game<
   readonly prediction?: boolean | PredictionOptions
   /** Set if clients stamp their moves and inputs (`protocol/Stamps.ts`). */
   readonly rewind?: Omit<RewindOptions<never>, "of">
+  readonly replays?: ReplaySettings
   readonly prepare?: () => Promise<unknown>
 
   /** The schema of a room's `game`, which is an envelope around the game's own state. */

@@ -1,6 +1,7 @@
-/** The requests with which the commands `backup`, `restore`, `rooms discarded` and `rooms recover` call a server, and its answers. */
+/** The requests with which the commands `backup`, `restore`, `rooms discarded`, `rooms recover` and `replay` call a server, and its answers. */
 import { Schema } from "effect"
 import { Count, Name, RoomId } from "./Ids.ts"
+import { type ReplayAnswer, ReplayQuery } from "./MatchReplay.ts"
 import { type Discarded, type Restored, Stop, type Unreadable } from "./Operation.ts"
 
 /** Each is the file of an exported room, in one line. */
@@ -24,7 +25,8 @@ export const requests = {
   }),
   "restore": Schema.Struct({ rooms: Rooms }),
   "discarded": Schema.Struct({ after }),
-  "recover": Schema.Struct({ key: Schema.String, id: Schema.String })
+  "recover": Schema.Struct({ key: Schema.String, id: Schema.String }),
+  "replays": Schema.Struct({ query: ReplayQuery })
 }
 
 export type CallName = keyof typeof requests
@@ -47,4 +49,5 @@ export interface Answers {
   readonly "restore": { readonly rooms: ReadonlyArray<{ readonly id: string; readonly result: Restored }> }
   readonly "discarded": { readonly histories: ReadonlyArray<Discarded>; readonly next: RoomId | null }
   readonly "recover": { readonly id: string; readonly isRepeat: boolean }
+  readonly "replays": { readonly answer: ReplayAnswer }
 }

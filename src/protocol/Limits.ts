@@ -17,3 +17,7 @@ export const shardedRoomsMax = 10_000
 export const queueNoticeEveryMs = 3_000
 /** An empty room frees its slot after this time. A host or a leader ends it, and a runner unloads it. */
 export const emptyRoomMs = 60_000
+
+/** A browser keeps the passes of this many replays. */
+export const passesMax = 100
+export const replaysPerPage = 50

@@ -1,7 +1,8 @@
-/** What `hostless backup`, `restore` and `rooms discarded` ask of an engine. Each outcome has its operation's tag. */
+/** What `hostless backup`, `restore` and `rooms discarded` and the watchers of replays ask of an engine. Each outcome has its operation's tag. */
 import { Schema } from "effect"
 import { RoomSnapshot } from "./Event.ts"
 import { Count, RoomId } from "./Ids.ts"
+import { ReplayAnswer, ReplayRequest } from "./MatchReplay.ts"
 
 /** Play stops at `begin`. It resumes at `cancel`, or if no `keep` comes in time, unless `finish` has made the stop final. */
 export const Stop = Schema.TaggedStruct("stop", {
@@ -18,7 +19,8 @@ export const Operation = Schema.Union(
   Schema.TaggedStruct("discarded", { after: Schema.NullOr(RoomId) }),
   Schema.TaggedStruct("history", { key: Schema.String }),
   /** A page of the matches that are stored but not listed, because the running version does not continue them. */
-  Schema.TaggedStruct("set-aside", { after: Schema.NullOr(Schema.String) })
+  Schema.TaggedStruct("set-aside", { after: Schema.NullOr(Schema.String) }),
+  Schema.TaggedStruct("replays", { request: ReplayRequest })
 )
 export type Operation = typeof Operation.Type
 
@@ -59,7 +61,8 @@ export const Outcome = Schema.Union(
   Schema.TaggedStruct("restore", { result: Restored }),
   Schema.TaggedStruct("discarded", { histories: Schema.Array(Discarded), next: Schema.NullOr(RoomId) }),
   Schema.TaggedStruct("history", { state: Schema.NullOr(RoomSnapshot) }),
-  Schema.TaggedStruct("set-aside", { rooms: Schema.Array(StoredRoom), next: Schema.NullOr(Schema.String) })
+  Schema.TaggedStruct("set-aside", { rooms: Schema.Array(StoredRoom), next: Schema.NullOr(Schema.String) }),
+  Schema.TaggedStruct("replays", { answer: ReplayAnswer })
 )
 export type Outcome = typeof Outcome.Type
 export type OutcomeOf<T extends Outcome["_tag"]> = Extract<Outcome, { readonly _tag: T }>

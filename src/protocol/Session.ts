@@ -39,6 +39,7 @@ export {
   SayAct,
   SendActions
 } from "./SessionRequests.ts"
+import { ReplayAnswer, ReplayTicket } from "./MatchReplay.ts"
 import { optional } from "./Optional.ts"
 export { Subscription }
 
@@ -231,7 +232,8 @@ const Found = Schema.TaggedStruct("found", {
     Schema.Struct({
       reason: Schema.Union(Refusal, Schema.Literal("busy", "invalid", "unreachable")),
       detail: Schema.String
-    })
+    }),
+    Schema.Struct({ replay: ReplayAnswer })
   )
 })
 
@@ -389,6 +391,7 @@ export const NodeMessage = Schema.Union(
   Prompt,
   RoomPlaced,
   Reigns,
+  ReplayTicket,
   Queued,
   Busy,
   Invalid

@@ -5,6 +5,7 @@ import { Count, Epoch, isNormalised, Profile, RoomId, SeatId, SeatToken } from "
 import { NumberedInput, SeatInputs } from "./Input.ts"
 import { inputsPerMessageMax, tokenLengthMax } from "./Limits.ts"
 import { Act, Applicant, RoomOptions } from "./Match.ts"
+import { ReplayQuery } from "./MatchReplay.ts"
 import { optional } from "./Optional.ts"
 import { LeaderboardQuery } from "./Players.ts"
 import { Renewal, Retry } from "./SeatTokens.ts"
@@ -147,7 +148,8 @@ const Find = Schema.TaggedStruct("find", {
     Schema.TaggedStruct("quick", { options: RoomOptions, token: SeatToken, except: Schema.NullOr(RoomId) }),
     Schema.TaggedStruct("own", { after: optional(OwnRoomsAfter) }),
     Schema.TaggedStruct("player", {}),
-    Schema.TaggedStruct("leaderboard", LeaderboardQuery.fields)
+    Schema.TaggedStruct("leaderboard", LeaderboardQuery.fields),
+    Schema.TaggedStruct("replay", { query: ReplayQuery })
   )
 })
 

@@ -16,7 +16,9 @@ export const formats = {
   /** The tables in PostgreSQL. */
   postgres: 1,
   /** The embedded storage's SQLite file. */
-  embedded: 1
+  embedded: 1,
+  /** The rows of a replay for players. */
+  replays: 1
 } as const
 
 /** The schema of a `format` field that may be missing, and must not be newer than `supported`. */

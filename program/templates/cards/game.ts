@@ -60,6 +60,8 @@ export default game({
   version: 1,
   tickRate: rules.tickRate,
   players: { min: 2, max: 5 },
+  // A server keeps each match for a week, and its players can watch it again.
+  replays: { keepMs: 7 * 24 * 3_600_000 },
   turns: { ms: rules.turnSeconds * 1000 },
   Options: Schema.Struct({ pointsToWin: Schema.Int.pipe(Schema.between(1, 100)) }),
   defaults: { pointsToWin: 15 },

@@ -49,6 +49,8 @@ export default game({
   tickRate: 60,
   // Clients run `step` and the timers ahead of the host, and roll back when the opponent surprises them.
   prediction: true,
+  // A server keeps each match for a week, and its players can watch it again.
+  replays: { keepMs: 7 * 24 * 3_600_000, perSecond: 30 },
   players: { min: 2, max: 2 },
   // Quick match pairs players of similar rating. A match against a bot is not rated.
   queue: { rated: true, botsAfterMs: 20_000 },

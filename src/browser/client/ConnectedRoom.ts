@@ -11,6 +11,7 @@ import { toolsOf } from "../../games/ClientTools.ts"
 import { movesOf } from "../../games/form/Moves.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { RoomId, SeatId } from "../../protocol/Ids.ts"
+import type { ReplayTicket } from "../../protocol/MatchReplay.ts"
 import { awaitsRepair } from "../../protocol/Repair.ts"
 import { withRoom } from "../../protocol/RoomLink.ts"
 import { isShowing } from "../../protocol/RoomName.ts"
@@ -25,12 +26,14 @@ import { Events } from "./Events.ts"
 import { farewellOf } from "./Farewell.ts"
 import { Finder } from "./Finder.ts"
 import { Listeners } from "./Listeners.ts"
+import { frameLoop, subscribeTo, viewListener } from "./Listening.ts"
 import { fullError } from "./Nodes.ts"
 import type { Opening, Options } from "./Opening.ts"
 import { OptimisticViews } from "./OptimisticViews.ts"
 import { Orders } from "./Orders.ts"
 import { type Motion, waitingAfterMs } from "./Play.ts"
 import { replaced } from "./QuickSearch.ts"
+import { keepPass } from "./ReplayPasses.ts"
 import type { Frame, HostChange, JoinOptions, Rollback, Room, RoomState } from "./Room.ts"
 import { gameLinkOf, NodeAvoidance, otherGame, seekerOf } from "./RoomNode.ts"
 import { RoomNotices } from "./RoomNotices.ts"
@@ -43,28 +46,6 @@ import { defaultName } from "./Seats.ts"
 import type { NodeInTab, Restart } from "./tab/NodeInTab.ts"
 import type { TabStatus } from "./tab/TabStatus.ts"
 import type { Endpoint, NodeRequest } from "./Transport.ts"
-
-const nextFrame = (draw: () => void): unknown => globalThis.requestAnimationFrame?.(draw) ?? setTimeout(draw, 16)
-
-/**
- * Calls listeners on each animation frame, for as long as there are any and the room is open. Returns the function that
- * adds a listener.
- */
-const frameLoop = (room: Pick<Room, "frame"> & { readonly isClosed: boolean }): Room["onFrame"] => {
-  const frames = new Listeners<Frame<unknown>>()
-  let isDrawing = false
-  const draw = (): void => {
-    isDrawing = !room.isClosed && !frames.isEmpty
-    if (!isDrawing) return
-    nextFrame(draw)
-    frames.emit(room.frame())
-  }
-  return (listener) => {
-    if (!isDrawing) nextFrame(draw)
-    isDrawing = true
-    return frames.add(listener)
-  }
-}
 
 /**
  * Tells a tab's node which seat is its own player's, and whether that player has played. The node may not hold the
@@ -99,7 +80,7 @@ class SeatReporter {
 }
 
 export interface Setup
-  extends Motion<unknown>, Pick<Options, "game" | "relocate" | "token">, Pick<JoinOptions, "room">
+  extends Motion<unknown>, Pick<Options, "game" | "relocate" | "storage" | "token">, Pick<JoinOptions, "room">
 {
   readonly spectate?: boolean | "if-full" | undefined
   readonly keepSeat?: boolean | undefined
@@ -138,6 +119,8 @@ export class ConnectedRoom implements Room {
   private isSeatOwed = false
   /** The room that has last removed this client. */
   private removedFrom: RoomId | null = null
+  /** That of the latest match in which this client has played. */
+  replayTicket: ReplayTicket | null = null
   private framedAtMs: number | null = null
   private readonly changes = new Listeners<void>()
   private readonly errors = new Listeners<ClientError>()
@@ -304,14 +287,7 @@ export class ConnectedRoom implements Room {
     this.client.start(endpoint, openMs)
   }
 
-  readonly subscribe = (listener: (state: RoomState) => void): () => void => {
-    // A built-in function, such as a promise's `resolve`, declares a parameter without wanting the values.
-    if (listener.length === 0 || String(listener).includes("[native code]")) {
-      return this.changes.add(listener as () => void)
-    }
-    if (this.state !== null) listener(this.state)
-    return this.changes.add(() => listener(this.state!))
-  }
+  readonly subscribe = subscribeTo<RoomState>(this.changes, () => this.state)
   readonly onHostChange = (listener: (change: HostChange) => void): () => void => this.notices.hostChanges.add(listener)
   readonly onRollback = (listener: (rollback: Rollback) => void): () => void => this.notices.onRollback(listener)
   readonly onError = (listener: (error: ClientError) => void): () => void => this.errors.add(listener)
@@ -322,17 +298,9 @@ export class ConnectedRoom implements Room {
     return this.events.listen(listener, options)
   }
 
-  readonly onView = (listener: (view: unknown) => void): () => void => {
-    let { privateView, view } = this
-    listener(view)
-    return this.subscribe(() => {
-      if (view === this.view && privateView === this.privateView) return
-      ;({ privateView, view } = this)
-      listener(view)
-    })
-  }
+  readonly onView: Room["onView"] = viewListener(this.subscribe, () => this.state!)
 
-  readonly onFrame: Room["onFrame"] = frameLoop(this)
+  readonly onFrame: Room["onFrame"] = frameLoop(() => this.frame(), () => this.isClosed)
 
   readonly frame = (): Frame<unknown> => {
     const { client, players, privateView, seat, view } = this
@@ -531,7 +499,10 @@ export class ConnectedRoom implements Room {
     else if (output._tag === "passed" && output.message._tag === "queued") {
       this.queued.emit(this.client.connection.queue)
     } else if (output._tag === "passed" && output.message._tag === "found") this.finder.found(output.message)
-    else if (output._tag === "passed" && output.message._tag === "room-placed") {
+    else if (output._tag === "passed" && output.message._tag === "replay-ticket") {
+      this.replayTicket = output.message
+      if (output.message.pass !== null) keepPass(this.setup.storage, output.message.pass)
+    } else if (output._tag === "passed" && output.message._tag === "room-placed") {
       this.client.play.placed(output.message.isPaused)
     } else if (output._tag === "viewed") {
       this.notices.showing(this.opening.tab?.node.place.match ?? "")
@@ -671,11 +642,8 @@ export class ConnectedRoom implements Room {
         confirmed.seat,
         client.play.idles
       )
-      const state = {
-        ...confirmed,
-        ...predicted,
-        ...contextOf(before, this.shown, confirmed.seat, this.game, client.clock)
-      }
+      const context = contextOf(before, this.shown, confirmed.seat, this.game, client.clock, this.replayTicket)
+      const state = { ...confirmed, ...predicted, ...context }
       this.state = state
       if (!isClosed && this.isRequested && this.seating.hasArrived) this.arrival?.(null)
       if (Object.entries(state).some(([name, value]) => value !== before?.[name as keyof RoomState])) {

@@ -62,6 +62,11 @@ export class Countdowns {
     }
   }
 
+  /** For a replay, whose clock jumps. */
+  seeAt({ view }: ReceivedView, atMs: number): void {
+    this.last = { view, atMs }
+  }
+
   timeLeft(name?: string, key: unknown = null): number | null {
     const { game, last } = this
     if (name !== undefined && game?.shownTimers.includes(name) !== true) {

@@ -107,6 +107,9 @@ export class Finder {
   }
 
   find(wanted: Extract<Find["wanted"], { readonly _tag: "own" }>): Promise<Extract<Found, ReadonlyArray<unknown>>>
+  find(
+    wanted: Extract<Find["wanted"], { readonly _tag: "replay" }>
+  ): Promise<Extract<Found, { readonly replay: object }>>
   find(wanted: Find["wanted"]): Promise<RoomId>
   find(wanted: Find["wanted"]): Promise<Found> {
     this.cancel(replaced())

@@ -5,7 +5,10 @@ import { isSame } from "../../core/data/Same.ts"
 import { majority } from "../../core/raft/Quorum.ts"
 import { optionRulesOf } from "../../core/room/Rules.ts"
 import { seenFrom } from "../../core/tab/Viewpoint.ts"
+import type { MatchEnd } from "../../games/form/Form.ts"
 import type { AnyGame } from "../../games/Game.ts"
+import type { MatchView } from "../../protocol/Match.ts"
+import type { ReplayTicket } from "../../protocol/MatchReplay.ts"
 import type { Clock } from "../webrtc/Clock.ts"
 import type { Client } from "./Client.ts"
 import type { ClientError } from "./ClientError.ts"
@@ -14,7 +17,7 @@ import type { ConnectionState, Match, Player, RoomState } from "./Room.ts"
 import type { NodeInTab } from "./tab/NodeInTab.ts"
 
 /** Keeps the identity of small, plain values that have not changed. */
-const stable = <A>(before: A | undefined, now: A): A => isSame(before, now) ? before! : now
+export const stable = <A>(before: A | undefined, now: A): A => isSame(before, now) ? before! : now
 
 const sourcesOf = new WeakMap<object, ReadonlyArray<unknown>>()
 
@@ -35,7 +38,10 @@ const roomsOf = ({ cluster }: Client): RoomState["rooms"] =>
     options
   }))
 
-const playersOf = ({ view: { context, match, seats } }: ReceivedView, own: number | null): ReadonlyArray<Player> =>
+export const playersOf = (
+  { view: { context, match, seats } }: ReceivedView,
+  own: number | null
+): ReadonlyArray<Player> =>
   Object.entries(seats).map(([key, { away, profile: { bot = false, color, name } }]) => {
     const seat = Number(key)
     const team = context?.queue?.teams[seat]
@@ -51,13 +57,16 @@ const playersOf = ({ view: { context, match, seats } }: ReceivedView, own: numbe
     }
   })
 
+export const secondsLeftIn = ({ until }: Pick<MatchView, "until">, tick: number, tickRate: number): number | null =>
+  until === null ? null : Math.max(0, Math.ceil((until - tick) / tickRate))
+
 const matchOf = (
   { view: { clock, match, options, room } }: ReceivedView,
   { cluster, isReady, session }: Client
 ): Match | null => {
   if (match === null) return null
-  const { awaited, players, round, stage, until } = match
-  const secondsLeft = until === null ? null : Math.max(0, Math.ceil((until - clock) / session.node!.tickRate))
+  const { awaited, players, round, stage } = match
+  const secondsLeft = secondsLeftIn(match, clock, session.node!.tickRate)
   const chosen = options ?? cluster?.rooms.find((one) => one.room === room)?.options ?? undefined
   return { stage, round, players, awaited, secondsLeft, ready: isReady, options: chosen }
 }
@@ -167,6 +176,16 @@ const turnOf = (shown: ReceivedView, seat: number | null): Turn | null => {
   return turn === undefined ? null : { seats: turn.seats, mine: seat !== null && mayMoveIn(shown, seat) }
 }
 
+/** The result that a view shows, with the id of its replay if the ticket is for that match. */
+const resultIn = (
+  { view: { context, match, room } }: ReceivedView,
+  ticket: ReplayTicket | null
+): MatchEnd | null => {
+  const result = context?.result ?? null
+  const isOwn = ticket?.room === room && (ticket.round === 0 || ticket.round === match?.round)
+  return result !== null && isOwn ? { ...result, replay: ticket.id } : result
+}
+
 type Context = ContextState<AnyGame> & { readonly timers: unknown }
 
 /** A search continues while the player moves to the match's room, and waits for the others there. */
@@ -187,7 +206,8 @@ export const contextOf = (
   shown: ReceivedView,
   seat: number | null,
   game: AnyGame | undefined,
-  clock: Clock
+  clock: Clock,
+  ticket: ReplayTicket | null = null
 ): Context | undefined => {
   const { context, options } = shown.view
   return context && {
@@ -195,7 +215,7 @@ export const contextOf = (
     turn: stable(before?.turn, turnOf(shown, seat)),
     search: searchOf(before?.search ?? null, shown, seat, clock),
     rated: context.queue?.isRated === true,
-    result: stable(before?.result, context.result),
+    result: stable(before?.result, resultIn(shown, ticket)),
     options: stable(before?.options, { ...optionRulesOf(game)?.defaults, ...options }),
     timers: stable(before?.timers, [context.timers, context.turn?.dueTick ?? null])
   }

@@ -12,6 +12,7 @@ import type { QueuePlace } from "./Connection.ts"
 import type { GameRoom } from "./Context.ts"
 import * as Opening from "./Opening.ts"
 import type { Motion } from "./Play.ts"
+import type { ReplayRoom } from "./Replay.ts"
 import type { JoinOptions, PrivateViewOf, Room, ViewOf } from "./Room.ts"
 import { notSaved } from "./saved/MatchIndex.ts"
 import type { Token } from "./SignIn.ts"
@@ -43,6 +44,10 @@ export interface ConnectOptions<G extends AnyGame = AnyGame>
    * @default true
    */
   readonly roomList?: boolean | "lobby" | undefined
+  /** Plays the finished match with this id, from `room.result.replay` or `listReplays`, instead of entering a room. */
+  readonly replay?: string | undefined
+  /** With `replay`, the seat to watch from, or null for the shared view. @default the player's own seat */
+  readonly seat?: number | null | undefined
   /** Continues the match with this `id` from `listSavedMatches`. It overrides the other ways to choose a room. */
   readonly resume?: string | undefined
   /**
@@ -115,9 +120,11 @@ const optionNames: Readonly<Record<keyof ConnectOptions, true>> = {
   playerOptions: true,
   predicts: true,
   quickMatch: true,
+  replay: true,
   resume: true,
   room: true,
   roomList: true,
+  seat: true,
   seatKey: true,
   signal: true,
   snapBeyond: true,
@@ -155,10 +162,15 @@ const warnOfUnknown = (options: ConnectOptions): void => {
  * room.onView((view) => console.log(view))
  * ```
  */
-export const connect = async <G extends AnyGame>(options: ConnectOptions<G>): Promise<GameRoom<G>> => {
+export function connect<G extends AnyGame>(
+  options: ConnectOptions<G> & { readonly replay: string }
+): Promise<ReplayRoom<G>>
+export function connect<G extends AnyGame>(options: ConnectOptions<G>): Promise<GameRoom<G>>
+export async function connect<G extends AnyGame>(options: ConnectOptions<G>): Promise<GameRoom<G>> {
   const gameMistake = gameProblem("connect()", options.game)
   if (gameMistake !== null) throw new ClientError("invalid", gameMistake)
   warnOfUnknown(options)
+  if (options.replay !== undefined) return await connectIn(options, null, systemClock) as never
   // @ts-expect-error Only Vite defines `env`. A bundler must see it here, without a cast, to drop the check.
   if (!import.meta.env?.PROD && "hostlessFrame" in globalThis) return await connectInFrame(options) as never
   await toolsOf(options.game).rules?.prepare(options.game)
@@ -340,6 +352,11 @@ export const connectIn = async <G extends AnyGame>(
   tab: Opening.Tab | null,
   clock: Clock
 ): Promise<Room<G>> => {
+  if (options.replay !== undefined) {
+    return await (await import("./replay/PlayedRoom.ts")).openReplay(options as ConnectOptions, clock) as Room as Room<
+      G
+    >
+  }
   if (![undefined, true, false, "lobby"].includes(options.roomList)) {
     throw new ClientError("invalid", "roomList must be true, false or \"lobby\".")
   }

@@ -26,6 +26,7 @@ export { absentRule, describedGame } from "./DescribedGame.ts"
 export { host } from "./host.ts"
 export type { HostOptions, TabRoom } from "./HostOptions.ts"
 export { type ListOptions, listOwnRooms, type OwnRoom } from "./listOwnRooms.ts"
+export { listReplays, type ListReplaysOptions, type PastMatch } from "./listReplays.ts"
 export {
   type NetworkConditions,
   type NetworkSimulator,
@@ -45,6 +46,7 @@ export {
 } from "./players.ts"
 export { getRecording, listRecordings } from "./recordings.ts"
 export { type Reload, reloadForUpdate } from "./reloadForUpdate.ts"
+export type { Playback, ReplayRoom } from "./Replay.ts"
 export type {
   ActionOf,
   ConnectionState,

@@ -5,6 +5,7 @@ import type { ClientError } from "../client/ClientError.ts"
 import { connect, type ConnectOptions } from "../client/connect.ts"
 import type { GameRoom } from "../client/Context.ts"
 import { type Reload, reloadForUpdate } from "../client/reloadForUpdate.ts"
+import type { Playback, ReplayRoom } from "../client/Replay.ts"
 import type {
   ConnectionState,
   EventInfo,
@@ -35,18 +36,23 @@ const useLatest = <A>(value: A): { readonly current: A } => {
 }
 
 /** The result of `useRoom`. Both are null while it is connecting. */
-export interface RoomResult<G extends AnyGame> {
-  readonly room: GameRoom<G> | null
+export interface RoomResult<G extends AnyGame, R = GameRoom<G>> {
+  readonly room: R | null
   readonly error: ClientError | null
 }
 
 const connecting = { room: null, error: null }
 
 /**
- * Connects while the component is mounted. It connects again if `game`, `room`, `resume`, `code`, `unlisted`, `party`, `quickMatch`, `spectate`, `key` or a `url` that is not
- * a function changes. The other options are read when it connects.
+ * Connects while the component is mounted. It connects again if `game`, `room`, `resume`, `replay`, `seat`, `code`, `unlisted`,
+ * `party`, `quickMatch`, `spectate`, `key` or a `url` that is not a function changes. The other options are read
+ * when it connects.
  */
-export const useRoom = <G extends AnyGame>(options: Omit<ConnectOptions<G>, "signal">): RoomResult<G> => {
+export function useRoom<G extends AnyGame>(
+  options: Omit<ConnectOptions<G>, "signal"> & { readonly replay: string }
+): RoomResult<G, ReplayRoom<G>>
+export function useRoom<G extends AnyGame>(options: Omit<ConnectOptions<G>, "signal">): RoomResult<G>
+export function useRoom<G extends AnyGame>(options: Omit<ConnectOptions<G>, "signal">): RoomResult<G> {
   const [result, setResult] = useState<RoomResult<G>>(connecting)
   const latest = useLatest(options)
   const target = JSON.stringify([
@@ -54,6 +60,8 @@ export const useRoom = <G extends AnyGame>(options: Omit<ConnectOptions<G>, "sig
     options.key,
     options.room,
     options.resume,
+    options.replay,
+    String(options.seat),
     options.spectate,
     options.code,
     options.unlisted,
@@ -73,6 +81,12 @@ export const useRoom = <G extends AnyGame>(options: Omit<ConnectOptions<G>, "sig
     }
   }, [latest, options.game, target])
   return result
+}
+
+/** The position, speed and length of a replay. */
+export const usePlayback = <G extends AnyGame>(room: ReplayRoom<G>): Playback => {
+  const read = (): Playback => room.playback
+  return useSyncExternalStore(room.subscribe, read, read)
 }
 
 /** The result of `listSavedMatches`, which is empty at first. A match that is forgotten leaves the list. */

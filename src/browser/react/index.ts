@@ -22,6 +22,7 @@ export {
   useIsRemoved,
   useMatch,
   useModeration,
+  usePlayback,
   usePlayers,
   usePrivateView,
   useReload,

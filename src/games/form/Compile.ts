@@ -15,6 +15,7 @@ import { marksOf, type Run } from "./Marks.ts"
 import { checkForm } from "./Mistakes.ts"
 import { effectSchema, hasTimers, lenientSchema, type Named, pausesWhenAway, type Plan, planOf } from "./Plan.ts"
 import { playerRulesOf } from "./PlayerRules.ts"
+import { replaySettingsOf } from "./Replays.ts"
 import { Transitions } from "./Transitions.ts"
 import { upgradeOf } from "./Upgrades.ts"
 import { viewRules } from "./Views.ts"
@@ -138,6 +139,7 @@ export const compile = (form: Form): AnyGame => {
     ...schemasOf(plan),
     ...actionsOf(plan),
     ...views,
+    ...form.replays && { replays: replaySettingsOf(form.replays) },
     ...form.rewind && { rewind: given({ ms: form.rewind.ms, snapBeyond: form.rewind.snapBeyond }) },
     ...!plan.predicts && { hasSecrets: true },
     ...migrations && {

@@ -114,6 +114,32 @@ export interface SavedRules<Saved> {
   readonly leaderboards?: Readonly<Record<string, (saved: Saved) => number | null>>
 }
 
+/** Each function gets a value as `version` recorded it, and returns it in today's form. Without one, the value stays as it is. */
+export interface ReplayConversion {
+  readonly view?: (view: any, version: number) => unknown
+  readonly privateView?: (privateView: any, version: number) => unknown
+  readonly event?: (event: any, version: number) => unknown
+}
+
+export interface ReplayOptions {
+  /** How long a replay is kept after its match has ended, up to a year. */
+  readonly keepMs: number
+  /** Lets a match's players watch from every seat, which reveals the private views. @default false */
+  readonly anySeat?: boolean
+  /** Lets anybody who has a replay's id watch its shared view. @default false */
+  readonly shareable?: boolean
+  /** In a game with `step`, how many ticks of each second are recorded. Moves and events always are. @default 20 */
+  readonly perSecond?: number
+  /** A replay that reaches this size ends there. @default 64 */
+  readonly megabytes?: number
+  /** Beyond this, the oldest replays are deleted early. @default 1024 */
+  readonly totalMegabytes?: number
+  /** Lets players watch the replays of earlier versions. */
+  readonly convert?: ReplayConversion
+}
+
+export type ReplaySettings = Required<Omit<ReplayOptions, "convert">>
+
 export interface PlayerCount {
   /** With it, the game has a lobby, and a match starts for all its players at once. Without it, players drop in and out. */
   readonly min?: number
@@ -158,6 +184,11 @@ export interface Settings {
    * @default false
    */
   readonly prediction?: boolean | PredictionOptions
+  /**
+   * Has a server record each match, so that its players can watch it again with `connect({ game, replay })`.
+   * @example replays: { keepMs: 7 * 24 * 3_600_000 }
+   */
+  readonly replays?: ReplayOptions
   /** The maximum size of one move as MessagePack, up to 15,360. @default 1024 */
   readonly actionBytesMax?: number
   /** How fast one client may make moves for everyone and moves of the lobby. Others are refused. @default { perSecond: 5, burst: 20 } */
@@ -288,6 +319,8 @@ export interface MatchEnd {
   readonly winners?: ReadonlyArray<number>
   /** What the rules gave to `ctx.end`. */
   readonly data?: any
+  /** In a game with `replays` on a server, the id of the match's replay. Only its players get it. */
+  readonly replay?: string
 }
 
 /** A function for each of these moves. */

@@ -12,6 +12,7 @@ import { schemaMistake } from "../StandardSchemas.ts"
 import type { Form, PredictionOptions, TurnOptions } from "./Form.ts"
 import { marksOf, type Run } from "./Marks.ts"
 import { effectSchema, hasLobby, hasTimers, lenientSchema, pausesWhenAway, planOf } from "./Plan.ts"
+import { conversionNames, replayMistakes, replayOptionNames } from "./Replays.ts"
 import { likely } from "./Spelling.ts"
 
 type Kind = "rule" | "schema" | "other"
@@ -71,6 +72,7 @@ const members: Readonly<Record<keyof Form, Kind>> = {
   privateView: "rule",
   queue: "other",
   rateLimit: "other",
+  replays: "other",
   rewind: "other",
   roundWinner: "rule",
   savedDefaults: "other",
@@ -155,6 +157,7 @@ const ofTicks: ReadonlyArray<keyof Form> = [
   "Options",
   "PlayerOptions",
   "predictPrivate",
+  "replays",
   "rewind",
   "Saved"
 ]
@@ -349,6 +352,13 @@ function* inRewind({ prediction, rewind }: Form): Iterable<string> {
   }
 }
 
+function* inReplays({ replays }: Form): Iterable<string> {
+  if (replays === undefined) return
+  yield* unknownIn("replays", replays, replayOptionNames)
+  yield* unknownIn("replays.convert", replays.convert, conversionNames)
+  yield* replayMistakes(replays)
+}
+
 function* inLifetime(form: Form): Iterable<string> {
   if (form.lifetime === undefined) return
   yield* unknownIn("lifetime", form.lifetime, ["roomMs", "seatMs"])
@@ -454,6 +464,7 @@ function* inForm(form: Form): Iterable<string> {
   yield* inNumbers(form)
   yield* inMigrations(form)
   yield* inPrediction(form)
+  yield* inReplays(form)
   yield* inLifetime(form)
   yield* inTurns(form)
   yield* inAbsence(form)

@@ -14,6 +14,7 @@ import { viewAround } from "../../core/room/RoomViews.ts"
 import { Claim } from "../../core/room/SeatTokens.ts"
 import * as Secrets from "../../core/room/Secrets.ts"
 import { attemptOf } from "../../core/room/Suspended.ts"
+import { ticketOf } from "../../core/storage/replays/ReplayIds.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import type { Notice, ShownView } from "../../services/clients/GameClient.ts"
 import { Moderator } from "../../services/clients/Moderator.ts"
@@ -188,6 +189,7 @@ export const make = Effect.fnUntraced(
       seatFinder,
       placement: LocalView.stateOf,
       reigns,
+      replayTicket: (shown, seat) => ticketOf(LocalView.stateOf(shown)!, seat),
       viewFailed: (shown, rule, error) => ruleRunner.viewFailed(LocalView.stateOf(shown)!, rule, error),
       admitted: (shown) => {
         const backend = LocalView.stateOf(shown)?.backend

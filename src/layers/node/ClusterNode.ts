@@ -46,6 +46,8 @@ import * as PeerLinksTcp from "../network/links/PeerLinksTcp.ts"
 import * as ClusterStoragePostgres from "../storage/postgres/ClusterStoragePostgres.ts"
 import * as PlayerDatabasePostgres from "../storage/postgres/PlayerDatabasePostgres.ts"
 import * as PostgresKeys from "../storage/postgres/PostgresKeys.ts"
+import * as ReplayDatabasePostgres from "../storage/replays/ReplayDatabasePostgres.ts"
+import * as ReplayDatabaseSqlite from "../storage/replays/ReplayDatabaseSqlite.ts"
 import * as EmbeddedStorage from "./EmbeddedStorage.ts"
 import { statesIn } from "./games/JournalStates.ts"
 import * as OtherGames from "./games/OtherGames.ts"
@@ -175,6 +177,14 @@ const warnIfForgetful = ({ name, remembers }: RunnerOptions["game"]) =>
     )
   )
 
+const replayDatabaseOf = ({ cluster = ClusterConfig.defaults.cluster, game, storage }: RunnerOptions) =>
+  "url" in storage
+    ? ReplayDatabasePostgres.layer(storage.url, game.replays !== undefined)
+    : ReplayDatabaseSqlite.layer(
+      `${EmbeddedStorage.fileIn(storage.dataDir, game.name, cluster)}.replays`,
+      game.replays !== undefined
+    )
+
 const noPage = HttpServerResponse.text(
   "This is a runner. It serves /alive, /ready, /metrics and /api/status. Players connect to a gateway.\n",
   { status: 404 }
@@ -219,6 +229,7 @@ const runnerAt = (options: RunnerOptions, bound: Place, advertised: AdvertisedPl
     Layer.provide(Monitoring.readiness("runner")),
     Layer.provideMerge(RoomsOverPort.layer),
     Layer.provideMerge(RunnerEngine.layer({ ...options, advertised })),
+    Layer.provide(replayDatabaseOf(options)),
     Layer.provide(Monitoring.cluster("runner")),
     Layer.provide(linksOf(bound, [], admitsNobody)),
     Layer.provideMerge(TrustedKeysStored.layer),

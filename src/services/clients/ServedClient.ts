@@ -4,6 +4,7 @@ import type { Player } from "../../core/client/session/State.ts"
 import type * as Action from "../../protocol/Action.ts"
 import type { RoomId, SeatId, SeatToken, TokenHash } from "../../protocol/Ids.ts"
 import type { NumberedInput } from "../../protocol/Input.ts"
+import type { ReplayTicket } from "../../protocol/MatchReplay.ts"
 import type { ReignMarks } from "../../protocol/ReignMarks.ts"
 import type { Grant, Renewal } from "../../protocol/SeatTokens.ts"
 import type { Cluster } from "../../protocol/Session.ts"
@@ -74,6 +75,8 @@ export interface Served extends Client {
   readonly isSealed: (shown: ShownView) => boolean
   /** Reports a view that cannot be sent, like a failure of this rule. */
   readonly viewFailed: (shown: ShownView, rule: string, error: Error) => void
+  /** What this seat's player needs to watch the replay of the view's match, or null. */
+  readonly replayTicket: (shown: ShownView, seat: SeatId) => ReplayTicket | null
   /** Where the room's latest epochs began. */
   readonly reigns: (shown: ShownView) => ReignMarks | undefined
   /** Whether the inspector has moved or paused the room. */

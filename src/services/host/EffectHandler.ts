@@ -3,10 +3,13 @@
  * in no particular order. Use `key` to make it count only once.
  */
 import { Context, type Effect, Schema } from "effect"
-import type { MatchResult } from "../../protocol/Outbox.ts"
+import type { MatchResult as StoredResult } from "../../protocol/Outbox.ts"
 import { DetailedError } from "../node/DetailedError.ts"
 
-export type { MatchResult }
+export interface MatchResult extends StoredResult {
+  /** In a game with `replays`, the id of the match's replay. */
+  readonly replay?: string
+}
 
 /**
  * An attempt did not succeed.

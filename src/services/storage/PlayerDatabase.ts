@@ -2,7 +2,7 @@
 import { Context, type Effect } from "effect"
 import type { ClusterStorageError } from "../cluster/ClusterStorage.ts"
 
-export type SqlValue = string | number | null
+export type SqlValue = string | number | Uint8Array | null
 
 /** The text of a statement, with a value between every two parts. */
 export interface Statement {

@@ -54,6 +54,8 @@ interface Options {
   /** Puts the rooms on disks that can be filled. It needs the right to mount. */
   readonly hasSmallDisks?: boolean
   readonly lifetimeMs?: number
+  /** Takes the place of the game's version 1. */
+  readonly source?: string
   readonly env?: Record<string, string>
   readonly args?: ReadonlyArray<string>
 }
@@ -62,10 +64,10 @@ export type Setup = Awaited<ReturnType<typeof setup>>
 
 export const setup = async (
   name: SetupName,
-  { args = [], env = {}, hasSmallDisks, lifetimeMs = 86_400_000 }: Options = {}
+  { args = [], env = {}, hasSmallDisks, lifetimeMs = 86_400_000, source }: Options = {}
 ) => {
   const games = Object.fromEntries([1, 2, 3].map((version) => [`${version}.mjs`, gameOf(version, lifetimeMs)]))
-  const project = projectWith({ ...files, ...games }, "pg")
+  const project = projectWith({ ...files, ...games, ...source && { "1.mjs": source } }, "pg")
   const lan = new Lan()
   const count = { "one server": 1, "PostgreSQL": 1, "attach": 1, "three servers": 3, "runners and gateways": 3 }[name]
   const addresses = Array.from({ length: count }, () => lan.nextAddress())
@@ -143,11 +145,12 @@ export const setup = async (
       room: string,
       version = 1,
       storage = new WebStorage(),
-      timeoutMs = 90_000
+      timeoutMs = 90_000,
+      more: object = {}
     ): Promise<Room> => {
       const game = (await import(pathToFileURL(join(project, `${version}.mjs`)).href)).default
       const url = urls.map((one) => `${one}#key=${key}`)
-      const client = await connect({ game, url, room, token: account, storage, timeoutMs, WebSocket } as never)
+      const client = await connect({ game, url, room, token: account, storage, timeoutMs, WebSocket, ...more } as never)
       onTestFinished(() => client.close())
       return client
     }

@@ -1,9 +1,11 @@
 import { useMatch, useOptions, usePlayers, useResult, useSeat, useView } from "hostless/react"
+import { useState } from "react"
 import { rules } from "../cards.ts"
 import game from "../game.ts"
 import { Card } from "./Card.tsx"
 import { Players } from "./Players.tsx"
 import type { RoomProps } from "./props.ts"
+import { Replay } from "./Replay.tsx"
 import { SavedMatches } from "./SavedMatches.tsx"
 
 export const Welcome = ({ onEnter }: { onEnter: (name: string, resume?: string) => void }) => (
@@ -31,6 +33,8 @@ export const Lobby = ({ room }: RoomProps) => {
   const points = useView(room)?.points
   const result = useResult(room)
   const { pointsToWin } = useOptions(room)
+  const [replay, watch] = useState<string>()
+  if (replay !== undefined && replay === result?.replay) return <Replay id={replay} onClose={() => watch(undefined)} />
   const isOpen = match.stage === "lobby" || match.stage === "over"
   const winner = players.find((player) => player.seat === result?.winner)
   const title = winner ? `${winner.name} wins with ${points?.[winner.seat]} points` : "Waiting for players"
@@ -46,6 +50,7 @@ export const Lobby = ({ room }: RoomProps) => {
           <button disabled={players.length >= game.seats.max} onClick={() => room.addBot("hard")}>Add a bot</button>
         </div>
       )}
+      {result?.replay && <button onClick={() => watch(result.replay)}>Watch again</button>}
       <ul className="help">
         <li>
           Match the top card's suit or rank, or draw. A <b>2</b> makes the next player draw two, and a <b>queen</b>{" "}

@@ -15,6 +15,7 @@ import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import { runner } from "../../../services/node/Supervisor.ts"
 import type { AddressQuotas } from "./AddressQuotas.ts"
 import { type ClientSession, encode, refuse } from "./ClientSession.ts"
+import * as ReplayRequests from "./ReplayRequests.ts"
 import { SeatAudit } from "./SeatAudit.ts"
 
 export type Join = Extract<ClientMessage, { readonly _tag: "join" }>
@@ -49,6 +50,7 @@ const areTwins = (one: SeatJoin, other: SeatJoin): boolean =>
 
 export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
   const gameClient = yield* ServedClient
+  const sendTicket = yield* ReplayRequests.ticketSender
   const { peerId } = yield* NodeIdentity
   const run = yield* runner("client seats")
   const seatFibers = new Map<ClientSession, Fiber.RuntimeFiber<void>>()
@@ -87,6 +89,7 @@ export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
       Effect.flatMap((held) =>
         held.followSeats((number) => {
           session.seat({ token: seat.token, held, seat: number, audit: new SeatAudit(number, peerId) })
+          if (session.feed?.newest) sendTicket?.(session, session.feed.newest)
           const name = seat.account && held.name()
           const grant = held.grant()
           session.send(

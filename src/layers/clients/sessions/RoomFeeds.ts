@@ -19,6 +19,7 @@ import { DiskHealth } from "../../../services/storage/DiskHealth.ts"
 import { type ClientSession, encode } from "./ClientSession.ts"
 import type { GatewayMetrics } from "./GatewayMetrics.ts"
 import { PageStore } from "./PageStore.ts"
+import * as ReplayRequests from "./ReplayRequests.ts"
 
 /** A room's first view may fail only because its player has not joined yet. */
 const firstViewWithinMs = 2_000
@@ -100,6 +101,7 @@ export const make = Effect.fnUntraced(
     const codec = viewCodec(game)
     const gameClient = yield* ServedClient
     const isStored = (yield* PageStore) !== null || (yield* DiskHealth) !== null
+    const sendTicket = yield* ReplayRequests.ticketSender
     const run = yield* runner("room feeds")
     const feedFibers = yield* FiberMap.make<RoomId>()
     const feeds = new Map<RoomId, RoomFeed>()
@@ -128,6 +130,9 @@ export const make = Effect.fnUntraced(
         : none
       const stage = feed.newest?.view.match?.stage
       announce(gameClient, feed, shown, isStored)
+      if (sendTicket !== null && (feed.newest === null || shown.view.match?.stage !== stage)) {
+        for (const session of sessionsOf(feed)) sendTicket(session, shown)
+      }
       if (oversized.get(feed)!.look(shown)) onFault(feed, ruleFaults.get(feed) ?? null)
       feed.show(shown)
       if (shown.view.match?.stage !== stage) { for (const session of sessionsOf(feed)) session.moved() }

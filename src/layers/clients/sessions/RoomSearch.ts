@@ -23,6 +23,7 @@ import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { retry } from "../../network/queues/Retry.ts"
 import type { AddressQuotas } from "./AddressQuotas.ts"
 import { type ClientSession, encode } from "./ClientSession.ts"
+import * as ReplayRequests from "./ReplayRequests.ts"
 
 type Find = Extract<ClientMessage, { readonly _tag: "find" }>
 type Result = Extract<NodeMessage, { readonly _tag: "found" }>["result"]
@@ -76,6 +77,7 @@ const seatErrorOf = ({ detail, reason }: Problem): SeatError =>
 export const make = Effect.fnUntraced(function*(finder: RoomFinderService, quotas: AddressQuotas) {
   const game = yield* CurrentGame
   const gameClient = yield* ServedClient
+  const askForReplay = yield* ReplayRequests.make
   const ownRooms = Option.getOrNull(yield* Effect.serviceOption(OwnRooms))
   const players = game.remembers === undefined ? null : yield* Players
   const readers = new SourceBuckets(reads.perSecond, reads.burst)
@@ -153,6 +155,7 @@ export const make = Effect.fnUntraced(function*(finder: RoomFinderService, quota
   }
 
   const roomFor = (session: ClientSession, wanted: Find["wanted"]): Effect.Effect<Result, Problem> => {
+    if (wanted._tag === "replay") return Effect.map(askForReplay(session, wanted.query), (replay) => ({ replay }))
     if (wanted._tag === "own") return own(session, wanted.after)
     if (wanted._tag === "player" || wanted._tag === "leaderboard") return remembered(session, wanted)
     if (wanted._tag === "existing") {

@@ -21,13 +21,16 @@ import { pendingIn } from "../../../core/room/Outbox.ts"
 import * as Room from "../../../core/room/Room.ts"
 import { isDue } from "../../../core/room/RoomTime.ts"
 import { mayIdle } from "../../../core/room/Stepless.ts"
+import type { ReplayRecorder, ReplayWrite } from "../../../core/storage/replays/ReplayRecorder.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import type { Head } from "../../../protocol/Event.ts"
 import type { PeerId, TokenHash } from "../../../protocol/Ids.ts"
 import type { InputMessage, SeatRefused } from "../../../protocol/Input.ts"
+import type { JournalRow } from "../../../protocol/Registry.ts"
 import type { ReignRef } from "../../../protocol/Reign.ts"
 import type { RoomChange } from "../../../protocol/RoomChange.ts"
 import type { ClusterSettings } from "../../../services/node/ClusterConfig.ts"
+import type { ReplayWriter } from "../../host/replays/ReplayWriter.ts"
 import { RoomJournal } from "./RoomJournal.ts"
 
 /** Dependencies shared by all rooms of a runner. */
@@ -44,6 +47,8 @@ export interface RoomContext {
   readonly lostGateways: LostGateways
   readonly ruleRunner: RuleRunner
   readonly counters: InputCounters & { inputsApplied: number }
+  /** Missing unless the runner records replays. */
+  readonly replays?: ReplayWriter | undefined
   readonly actionWrites?: {
     readonly add: (room: HostedRoom) => void
     readonly isNeeded: (shard: OwnedShard) => boolean
@@ -54,6 +59,7 @@ export class HostedRoom extends LiveRoom {
   readonly audience = new Audience()
   readonly journal: RoomJournal
   readonly records: RecordWriter<PeerId | "storage">
+  private readonly replay: ReplayRecorder | undefined
   /** When the journal writer last took a row. */
   writtenAtMs = -Infinity
   /** When the room last had a player or spectator, or infinity while it has one. */
@@ -96,6 +102,7 @@ export class HostedRoom extends LiveRoom {
     const { config, counters, game, nowMs } = context
     this.records = new RecordWriter(game.has.withoutDraft)
     this.journal = new RoomJournal(game, shard.shard, reign.epoch, this.records)
+    this.replay = context.replays?.recorderOf(context.ruleRunner.views, reign.epoch)
     const outages = runner && {
       holds: (now: Room.RoomState): boolean => !runner.isUp() && this.needsStorage(now),
       past: () => runner.uptime.outagesOf(shard, context.wallMs())
@@ -137,6 +144,11 @@ export class HostedRoom extends LiveRoom {
   /** Decides on a backend's change. The caller orders the events. */
   plan(change: RoomChange): Plan {
     return this.sequencer.change(this.state, change)
+  }
+
+  /** What to add to the room's replays now that this row is stored. No frame is then ahead of the journal. */
+  recordedUpTo({ seq }: JournalRow): ReadonlyArray<ReplayWrite> {
+    return this.replay?.take(seq) ?? []
   }
 
   /** Call after each write. `probedAtMs` is when the storage last passed its probe before that write. */
@@ -219,6 +231,7 @@ export class HostedRoom extends LiveRoom {
       if (event._tag === "tick") this.context.counters.inputsApplied += event.inputs.length
       this.journal.push(before, event, this.state)
     }
+    this.replay?.record(this.state)
     if (pendingIn(this.state).length > 0) this.pendingAtSeq = this.state.seq
     // Moves that nobody waits for need no entries of their own.
     if (!this.awaitsJournal(before)) this.moves.splice(0, this.moves.length - 1)

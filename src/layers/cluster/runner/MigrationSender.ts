@@ -61,6 +61,7 @@ export const make = Effect.fnUntraced(function*(
         if (index !== null && !(yield* index.include(room.shard, room.state))) return later
         const row = room.journal.take(room.state)
         const isKept = (yield* storing.append(group, [row])) === true
+        if (isKept && context.replays !== undefined) yield* context.replays.save(room.recordedUpTo(row))
         room.journal.written(row, isKept)
         if (!isKept || !isHosted(room)) return later
         shards.touch(room.shard)

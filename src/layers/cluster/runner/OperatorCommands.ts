@@ -129,7 +129,7 @@ export const make = (
     return { _tag: "set-aside", rooms, next }
   })
 
-  return Effect.fnUntraced(function*(operation: Operation): Answered<Outcome> {
+  return Effect.fnUntraced(function*(operation: Exclude<Operation, { readonly _tag: "replays" }>): Answered<Outcome> {
     switch (operation._tag) {
       case "stop":
         return { _tag: "stop", isStopped: yield* stopHere(context.ruleRunner, operation) }

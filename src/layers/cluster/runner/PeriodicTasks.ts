@@ -49,7 +49,7 @@ export const ticking = Effect.fnUntraced(
 /** Writes the pending events of rooms in one batch, and each large row apart. Must not run concurrently with itself. */
 export const journaling =
   (
-    { group, nowMs }: RunnerContext,
+    { group, nowMs, replays }: RunnerContext,
     shards: Shards,
     { append, mayAppend, probedAtMs }: Storing,
     index: OutboxIndex | null
@@ -63,7 +63,13 @@ export const journaling =
       const write = (taken: ReadonlyMap<HostedRoom, JournalRow>): Effect.Effect<boolean> => {
         const lists = index?.rows()
         const rows = [...taken.values(), ...lists?.rows ?? []]
-        return rows.length === 0 ? Effect.succeed(false) : Effect.map(append(group, rows), (isKept) => {
+        if (rows.length === 0) return Effect.succeed(false)
+        // Clients see a move after this, so a replay lacks none that was shown.
+        const stored = replays === undefined ? append(group, rows) : Effect.tap(
+          append(group, rows),
+          (isKept) => isKept ? replays.save([...taken].flatMap(([room, row]) => room.recordedUpTo(row))) : Effect.void
+        )
+        return Effect.map(stored, (isKept) => {
           if (isKept === true) lists?.stored()
           for (const [room, row] of taken) {
             room.journal.written(row, isKept === true)

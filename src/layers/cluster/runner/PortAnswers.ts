@@ -4,12 +4,14 @@ import { originOf } from "../../../core/host/RulesId.ts"
 import { phaseOf } from "../../../core/room/Phase.ts"
 import { matches } from "../../../core/storage/sleep/Listings.ts"
 import type { RoomId } from "../../../protocol/Ids.ts"
+import type { ReplayRequest } from "../../../protocol/MatchReplay.ts"
 import type { ListedRoom, Member } from "../../../protocol/Registry.ts"
 import type { PortCall, RoomAnswer, RoomAnswerOf } from "../../../protocol/RoomCalls.ts"
 import type { PortQuery } from "../../../services/clients/RoomPort.ts"
 import type { PlacementError } from "../../../services/cluster/RoomPlacement.ts"
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import { ArchiveError } from "../../../services/storage/RoomArchive.ts"
+import * as ReplayAnswers from "../../host/replays/ReplayAnswers.ts"
 import { KnownRegistry } from "../KnownRegistry.ts"
 import { groupOfRules, shardOf, versionOf } from "../Ring.ts"
 import * as RoomCalling from "../RoomCalling.ts"
@@ -98,6 +100,14 @@ export const make = Effect.fnUntraced(
     const operate = OperatorCommands.make(context, shards, storing, parts)
     const pages = yield* makeRoomPages(context, shards, archive)
 
+    const answerAboutReplays = yield* ReplayAnswers.make
+
+    const replays = (request: ReplayRequest): Effect.Effect<RoomAnswer> =>
+      Effect.match(answerAboutReplays(request), {
+        onSuccess: (outcome): RoomAnswer => ({ _tag: "operate", outcome }),
+        onFailure: ({ detail }) => failed("unavailable", detail)
+      })
+
     const read = Effect.fnUntraced(function*(room: RoomId): Answered {
       const hosted = shards.rooms.get(room)
       if (hosted !== undefined && hosted.state.sealed === undefined) {
@@ -144,7 +154,12 @@ export const make = Effect.fnUntraced(
         )
       }
       post.activity.stir()
-      if (call._tag === "operate") return { _tag: "operate", outcome: yield* operate(call.operation) }
+      if (call._tag === "operate") {
+        const { operation } = call
+        return operation._tag === "replays"
+          ? yield* replays(operation.request)
+          : { _tag: "operate", outcome: yield* operate(operation) }
+      }
       if (call._tag === "list") return { _tag: "list", ...yield* pages.list(call.query) }
       if (call._tag === "mentions") return { _tag: "mentions", ...yield* archive.mentions(call.account, call.after) }
       return yield* purge(call)

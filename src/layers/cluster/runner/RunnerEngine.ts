@@ -32,6 +32,7 @@ import { apart, supervised, Supervisor } from "../../../services/node/Supervisor
 import { PeerLinks } from "../../../services/PeerLinks.ts"
 import * as Delivery from "../../host/backend/Delivery.ts"
 import * as Supervision from "../../host/faults/Supervision.ts"
+import * as ReplayWriter from "../../host/replays/ReplayWriter.ts"
 import { freshNonce, saltOf } from "../../host/ticking/Seeds.ts"
 import * as StateAudit from "../../host/ticking/StateAudit.ts"
 import { nonce } from "../../network/links/LinkPlace.ts"
@@ -246,6 +247,7 @@ const makeContext = Effect.fnUntraced(
         if (why === "expired") post.run(Effect.annotateLogs(Effect.logInfo("room expired"), { room }))
         else if (phaseOf(state).takesEvents) measure("passivations", 1)
       },
+      replays: (yield* ReplayWriter.make) ?? undefined,
       ruleRunner: (yield* Supervision.Supervision).ruleRunner
     } satisfies RunnerContext as RunnerContext
   }

@@ -9,6 +9,7 @@ import { loggable } from "../../../core/data/text/Thrown.ts"
 import * as Outbox from "../../../core/room/Outbox.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import { isLoad } from "../../../core/room/Stakes.ts"
+import { replayIdOf } from "../../../core/storage/replays/ReplayIds.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import { readable, type RoomId } from "../../../protocol/Ids.ts"
 import { failureLengthMax, type Pending, type Settlement } from "../../../protocol/Outbox.ts"
@@ -19,11 +20,13 @@ import {
   type Attempt,
   EffectError,
   EffectHandler,
-  type EffectHandlerService
+  type EffectHandlerService,
+  type MatchResult
 } from "../../../services/host/EffectHandler.ts"
 import { idleMs, paced } from "../../../services/node/Activity.ts"
 import * as NodeLabels from "../../../services/node/NodeLabels.ts"
 import { runner, supervised } from "../../../services/node/Supervisor.ts"
+import { ReplayDatabase } from "../../../services/storage/ReplayDatabase.ts"
 import { retry } from "../../network/queues/Retry.ts"
 import * as HookErrors from "./HookErrors.ts"
 import * as Slots from "./Slots.ts"
@@ -67,6 +70,13 @@ const contentOf = (pending: Pending): unknown =>
 
 /** Marks a failure as that of the game's `settle` or of the storage, and not of `onMatchEnd`. */
 const unsettled = "Cannot settle the result. "
+
+const withReplayId = (state: RoomState, pending: Pending): Pending => {
+  const replay = replayIdOf(state, pending.round)
+  if (pending._tag !== "result" || replay === null) return pending
+  const result: MatchResult = { ...pending.result, replay }
+  return { ...pending, result }
+}
 
 /** One call of the handler. A mistake in the server file counts as a failure, so that a fix finds the effect waiting. */
 const attemptOf =
@@ -121,7 +131,9 @@ const handling = Effect.fnUntraced(function*(handler: EffectHandlerService, isDu
   const labels = yield* NodeLabels.ofMetrics
   const count = (outcome: string) =>
     Effect.sync(() => metrics.attempts.unsafeUpdate(1, [...labels, MetricLabel.make("outcome", outcome)]))
-  return (state: RoomState, pending: Pending): Effect.Effect<Settlement["answer"] | null> => {
+  const recordsReplays = (yield* CurrentGame).replays !== undefined && (yield* ReplayDatabase) !== null
+  return (state: RoomState, stored: Pending): Effect.Effect<Settlement["answer"] | null> => {
+    const pending = recordsReplays ? withReplayId(state, stored) : stored
     const { key } = pending
     const { room } = state
     const hook = ({ result: "onMatchEnd", effect: "onEffect", load: "load" } as const)[pending._tag]

@@ -183,7 +183,7 @@ export const asHost = (
   parts: Parts,
   deletionExchange: DeletionExchange,
   hosting: Hosting,
-  operation: Operation
+  operation: Exclude<Operation, { readonly _tag: "replays" }>
 ): Answered =>
   isLocal(operation)
     ? locally(parts, operation)

@@ -23,6 +23,7 @@ import { Journal } from "../../../services/storage/Journal.ts"
 import { storageOf } from "../../storage/journal/Storage.ts"
 import * as UndoNotices from "../backend/UndoNotices.ts"
 import { stopHere } from "../faults/Stopping.ts"
+import * as ReplayAnswers from "../replays/ReplayAnswers.ts"
 import { SleepDisk } from "../sleeping/SleepDisk.ts"
 import { type Backend, BackendHooks } from "../ticking/BackendHooks.ts"
 import type { PortHooks } from "../ticking/HostContext.ts"
@@ -102,7 +103,11 @@ const handlersOf = (
     "purge-history": asHost((hosting, { account, dryRun }) => roomDeletion.purgeHistory(hosting, account, dryRun)),
     "recent": asHost((_, { room }) => recent(room)),
     "failures": asHost((hosting, { query }) => failures(hosting, query)),
-    "operate": asHost((hosting, { operation }) => OperatorCommands.asHost(parts, deletionExchange, hosting, operation)),
+    "operate": asHost((hosting, { operation }) =>
+      operation._tag === "replays"
+        ? Effect.fail(failed("invalid", "Each node answers for its own replays."))
+        : OperatorCommands.asHost(parts, deletionExchange, hosting, operation)
+    ),
     "own-stop": ({ stop }, reign, from) => Effect.zipRight(fence(reign, from), stopHere(context.ruleRunner, stop)),
     "own-failures": ({ query }, reign, from) =>
       Effect.map(fence(reign, from), () => context.ruleRunner.recorder.failures.find(query)),
@@ -205,6 +210,7 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
     return connected.hooks
   })
 
+  const replays = yield* ReplayAnswers.make
   const ask = <R extends Request>(request: R) =>
     Effect.mapError(Effect.suspend(() => call(request)), ({ detail, reason }) => new RoomsError({ reason, detail }))
   return Context.make(RoomPort, {
@@ -215,7 +221,8 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
     purgeHistory: (account, dryRun) => ask({ _tag: "purge-history", account, dryRun }),
     recent: (room) => ask({ _tag: "recent", room }),
     failures: (query) => ask({ _tag: "failures", query }),
-    operate: (operation) => ask({ _tag: "operate", operation }) as never,
+    operate: (operation) =>
+      (operation._tag === "replays" ? replays(operation.request) : ask({ _tag: "operate", operation })) as never,
     erasure
   }).pipe(Context.add(BackendHooks, { deleted: deletions.set, start }))
 }))

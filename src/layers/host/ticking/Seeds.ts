@@ -25,5 +25,9 @@ export const saltOf = (game: AnyGame, handler: EffectHandlerService | null, stat
 
 export const freshSeeds = (game: AnyGame): Effect.Effect<Seeds> =>
   Effect.zipWith(Random.nextIntBetween(0, 0xffffffff), EffectHandler, (seed, handler) => (
-    { seed, ...(hasSecrets(game) && { secret: freshSecret() }), ...saltOf(game, handler) }
+    {
+      seed,
+      ...((hasSecrets(game) || game.replays !== undefined) && { secret: freshSecret() }),
+      ...saltOf(game, handler)
+    }
   ))

@@ -166,7 +166,8 @@ const calls: { readonly [Name in CallName]: (backend: Backend, request: RequestO
   "check-restore": checkRestore,
   restore,
   "discarded": ({ port }, { after }) => port.operate({ _tag: "discarded", after }),
-  "recover": (backend, { id, key }) => recover(backend, key, id)
+  "recover": (backend, { id, key }) => recover(backend, key, id),
+  "replays": ({ port }, { query }) => port.operate({ _tag: "replays", request: { _tag: "operator", query } })
 }
 
 export const make: Effect.Effect<OtherCalls, never, CurrentGame> = Effect.gen(function*() {

@@ -9,6 +9,7 @@ import { asStored } from "../../../core/data/StoredForm.ts"
 import { originOf } from "../../../core/host/RulesId.ts"
 import { againstLimit, sizeOf, snapshotBytesMax } from "../../../games/StateProblems.ts"
 import type { RoomId } from "../../../protocol/Ids.ts"
+import type { ReplayAnswer, ReplayRequest } from "../../../protocol/MatchReplay.ts"
 import type { RoomChange } from "../../../protocol/RoomChange.ts"
 import { roomIdOf } from "../../../protocol/RoomName.ts"
 import { idOfRoom, isBackendRoom } from "../../../protocol/Unlisted.ts"
@@ -159,5 +160,20 @@ export const purge = ({ port }: Backend, room: RoomId): Call<RoomDeleted> =>
     ({ existed }, failures) => ({ id: idOfRoom(room), existed: existed || failures.length > 0 })
   ).pipe(audited("delete", room))
 
+/** Returns the rooms whose replays it has found. */
+export const deleteReplays = (
+  { port }: Backend,
+  request: Extract<ReplayRequest, { readonly _tag: "delete" | "erase" }>
+): Call<ReadonlyArray<RoomId>> =>
+  Effect.map(
+    port.operate({ _tag: "replays", request }),
+    ({ answer }) => (answer as Extract<ReplayAnswer, { readonly _tag: "deleted" }>).rooms
+  )
+
 export const deleteRoom = (backend: Backend, { id }: RequestOf<"delete">): Call<RoomDeleted> =>
-  Effect.flatMap(roomOf(id), (room) => purge(backend, room))
+  Effect.flatMap(roomOf(id), (room) =>
+    Effect.zipWith(
+      purge(backend, room),
+      deleteReplays(backend, { _tag: "delete", room }),
+      (deleted, replays) => ({ ...deleted, existed: deleted.existed || replays.length > 0 })
+    ))

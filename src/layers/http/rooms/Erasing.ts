@@ -12,7 +12,7 @@ import type { Erasure } from "../../../services/clients/BackendCalls.ts"
 import type { PortEntry } from "../../../services/clients/RoomPort.ts"
 import { RoomsError } from "../../../services/clients/RoomsError.ts"
 import { audited } from "./Audit.ts"
-import { eraseIn, purge } from "./Changes.ts"
+import { deleteReplays, eraseIn, purge } from "./Changes.ts"
 import { type Backend, type Call, collect, stored } from "./Queries.ts"
 import type { RequestOf } from "./Requests.ts"
 import { inVersionOf } from "./RoomFile.ts"
@@ -100,6 +100,7 @@ export const erase = (
       yield* backend.players?.erase(account) ?? Effect.void
     }
     const past = new Set(yield* port.purgeHistory(account, dryRun))
+    for (const room of yield* deleteReplays(backend, { _tag: "erase", account, isDryRun: dryRun })) past.add(room)
     for (const { room } of yield* port.failures({ account, deletes: !dryRun })) past.add(room)
     for (const { room } of found) past.delete(room)
     const ended = Array.from(past, (room): Candidate => ({ room, status: "ended", needsForce: [] }))

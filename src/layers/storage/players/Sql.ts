@@ -21,9 +21,10 @@ export const createPlayerTables = `
   CREATE INDEX IF NOT EXISTS hostless_scores_sampled ON hostless_scores (cluster, board, is_sampled, score) WHERE is_sampled = 1;
   CREATE TABLE IF NOT EXISTS hostless_settled (player text NOT NULL, key text NOT NULL, PRIMARY KEY (player, key))`
 
-type Piece = SqlValue | Statement
+export type Piece = SqlValue | Statement
 
-const isStatement = (piece: Piece): piece is Statement => typeof piece === "object" && piece !== null
+const isStatement = (piece: Piece): piece is Statement =>
+  typeof piece === "object" && piece !== null && "parts" in piece
 
 /** A tag for statements. One that is inserted becomes part of the text, and anything else a value. */
 export const sql = (texts: ReadonlyArray<string>, ...pieces: ReadonlyArray<Piece>): Statement => {

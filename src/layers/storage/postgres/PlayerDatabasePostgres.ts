@@ -3,13 +3,15 @@ import { Effect, Logger, LogLevel, type Scope } from "effect"
 import type { ClusterStorageError } from "../../../services/cluster/ClusterStorage.ts"
 import type { PlayerDatabaseService, SqlValue, Statement } from "../../../services/storage/PlayerDatabase.ts"
 import * as PostgresDatabase from "./PostgresDatabase.ts"
-import { type BoundStatements, withValues } from "./PostgresValues.ts"
+import { base64, type BoundStatements, withValues } from "./PostgresValues.ts"
 
-const bound = (statements: ReadonlyArray<Statement>): BoundStatements =>
+/** Texts and bytes stay out of the statements, which PostgreSQL logs when one fails. */
+export const bound = (statements: ReadonlyArray<Statement>): BoundStatements =>
   withValues((bind) => {
     const texts = new Set(statements.flatMap(({ values }) => values.filter((value) => typeof value === "string")))
     const settings = new Map<SqlValue, string>(Array.from(texts, (text) => [text, bind(text)]))
-    const textOf = (value: SqlValue): string => settings.get(value) ?? String(value)
+    const textOf = (value: SqlValue): string =>
+      value instanceof Uint8Array ? `decode(${bind(base64(value))}, 'base64')` : settings.get(value) ?? String(value)
     return statements.map(({ parts, values }) => String.raw({ raw: parts }, ...values.map(textOf))).join(";")
   })
 

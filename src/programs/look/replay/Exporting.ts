@@ -1,4 +1,4 @@
-/** `hostless replay list` and `export`. They only read the data directory, so its node can keep running. */
+/** `hostless replay list` and `export`. They only read a data directory, so its node can keep running. */
 import { Args, Command, Options } from "@effect/cli"
 import { Console, Effect, Option } from "effect"
 import { join } from "node:path"
@@ -13,12 +13,16 @@ import { roomIdOf } from "../../../protocol/RoomName.ts"
 import * as ExitCode from "../../cli/ExitCode.ts"
 import * as Ink from "../../cli/Ink.ts"
 import * as Table from "../../cli/Table.ts"
+import { optional, target } from "../../host/backend/Calling.ts"
 import * as Files from "./Files.ts"
+import * as FromServer from "./FromServer.ts"
 
-const dataDir = Options.text("data-dir").pipe(
-  Options.withPseudoName("DIR"),
-  Options.withDescription("the node's data directory")
+const dataDir = optional(
+  Options.text("data-dir"),
+  "DIR",
+  "a peer's data directory; without it, a running server is asked"
 )
+const server = { url: target.url, token: target.token }
 
 /** The journals' matches of all games, newest first, and committed games' logs that were set aside. Fails if there are none. */
 const kept = Effect.fnUntraced(function*(directory: string) {
@@ -37,7 +41,7 @@ const kept = Effect.fnUntraced(function*(directory: string) {
   if (recordings.length + logs.length > 0) return { recordings, logs }
   const detail =
     `No matches are stored in ${directory}. The first appears 10 s after starting "hostless play" or "serve --private --election bully" `
-    + "with this --data-dir. Committed games, servers with a storage and runners record no replays."
+    + "with this --data-dir. Committed games record none. For a server with a storage, omit --data-dir."
   return yield* new Files.ReplayError({ detail })
 })
 
@@ -88,18 +92,22 @@ const columns: ReadonlyArray<Table.Column<Row>> = [
   }
 ]
 
-export const list = Command.make("list", { dataDir, json: Files.json }, ({ dataDir, json }) =>
-  kept(dataDir).pipe(
-    Effect.map(rowsOf),
-    Effect.flatMap((all) =>
-      Console.log(
-        json
-          ? JSON.stringify(all, ["id", "game", "atMs", "bytes", "note", "advice", "continuedBy"], 2)
-          : Table.format(columns, all, Ink.ofOutput()).join("\n")
-      )
-    ),
-    Effect.catchAll(ExitCode.complain)
-  )).pipe(Command.withDescription("Lists the matches in a node's data directory, newest first."))
+export const list = Command.make(
+  "list",
+  { dataDir, ...server, json: Files.json },
+  ({ dataDir, json, ...given }) =>
+    dataDir === undefined ? Effect.catchAll(FromServer.list(given, json), ExitCode.complain) : kept(dataDir).pipe(
+      Effect.map(rowsOf),
+      Effect.flatMap((all) =>
+        Console.log(
+          json
+            ? JSON.stringify(all, ["id", "game", "atMs", "bytes", "note", "advice", "continuedBy"], 2)
+            : Table.format(columns, all, Ink.ofOutput()).join("\n")
+        )
+      ),
+      Effect.catchAll(ExitCode.complain)
+    )
+).pipe(Command.withDescription("Lists a server's replays, or the matches in a peer's data directory."))
 
 const match = Args.text({ name: "match" }).pipe(
   Args.withDescription(
@@ -110,11 +118,12 @@ const match = Args.text({ name: "match" }).pipe(
 
 export const exportOne = Command.make(
   "export",
-  { match, dataDir, out: Files.out, force: Files.force, game: Files.gameFiles },
+  { match, dataDir, ...server, out: Files.out, force: Files.force, game: Files.gameFiles },
   (given) =>
     Effect.gen(function*() {
-      yield* Files.checkTarget(given)
       const wanted = Option.getOrNull(given.match)
+      if (given.dataDir === undefined) return yield* FromServer.save(given, wanted, given)
+      yield* Files.checkTarget(given)
       const { logs, recordings } = yield* kept(given.dataDir)
       const matching = recordings.filter(({ id }) =>
         wanted === null || wanted.normalize("NFC").toLowerCase() === id || roomIdOf(wanted) === roomOf(id)
@@ -147,4 +156,4 @@ export const exportOne = Command.make(
       }
       yield* Files.write(found.id, parts, given)
     }).pipe(Effect.catchAll(ExitCode.complain))
-).pipe(Command.withDescription("Saves a match from a node's journal as a replay file."))
+).pipe(Command.withDescription("Saves a server's replay as JSON lines, or a peer's match as a replay file."))

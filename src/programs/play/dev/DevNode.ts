@@ -1,7 +1,7 @@
 /** Turns `hostless play` into a node of a dev server (see `protocol/DevChannel.ts`). */
 import { Effect, Layer, type Queue, Schedule, Schema, type Scope } from "effect"
 import { readFileSync, realpathSync } from "node:fs"
-import { resolve } from "node:path"
+import { dirname, join, resolve } from "node:path"
 import { pathToFileURL } from "node:url"
 import { type Development, withDevelopment } from "../../../core/host/faults/Development.ts"
 import { phaseOf } from "../../../core/room/Phase.ts"
@@ -9,13 +9,17 @@ import type { RoomState } from "../../../core/room/Room.ts"
 import { isVacant } from "../../../core/room/Vacancies.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import * as RuleWarnings from "../../../games/RuleWarnings.ts"
+import * as DevReplays from "../../../layers/host/replays/DevReplays.ts"
 import { DevRooms } from "../../../layers/http/inspection/DevRooms.ts"
+import * as ReplayDatabaseSqlite from "../../../layers/storage/replays/ReplayDatabaseSqlite.ts"
 import * as PlayerDatabaseShared from "../../../layers/storage/sqlite/PlayerDatabaseShared.ts"
 import type { Answer, Checkpoint, Heads, Problem, Request } from "../../../protocol/DevChannel.ts"
 import { stateGuard } from "../../../protocol/Validation.ts"
+import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { Replica } from "../../../services/host/Replica.ts"
 import { PageServer } from "../../../services/http/PageServer.ts"
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
+import type { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
 import { every, supervised } from "../../../services/node/Supervisor.ts"
 import * as RunningNodes from "../../node/RunningNodes.ts"
 import * as MutationWatch from "../../rules/MutationWatch.ts"
@@ -96,7 +100,7 @@ class DevRules {
   private isLoading = false
 
   /** Takes over the output of the process, which covers every method of `console`. */
-  constructor(private readonly file: string, private readonly logs: RuleLogs) {
+  constructor(readonly file: string, private readonly logs: RuleLogs) {
     process.setSourceMapsEnabled(true)
     // The developer's line may be below many frames of a library.
     Error.stackTraceLimit = framesMax
@@ -203,36 +207,42 @@ export class DevNode {
     this.current = this.prepared = first
     this.timelines = new DevRooms({ quietly })
     this.checkpoints = makeCheckpoints(this.timelines, () => rooms.hosted())
-    this.layer = Layer.merge(this.timelines.layer, PlayerDatabaseShared.layer(resolve(playersFile)))
+    this.layer = Layer.mergeAll(
+      this.timelines.layer,
+      PlayerDatabaseShared.layer(resolve(playersFile)),
+      ReplayDatabaseSqlite.layer(join(dirname(rules.file), "replays.sqlite"), first.game.replays !== undefined)
+    )
     const hooks: Development = { status: () => this.status, trying, showing, failed: this.failed }
     this.game = this.timelines.measured(withDevelopment(following(first.game, () => this.current.game), hooks))
   }
 
   /** Restores the rooms, and then answers the dev server until the scope closes. */
-  readonly serve: Effect.Effect<void, never, NodeIdentity | PageServer | Replica | Scope.Scope> = Effect.gen(
-    this,
-    function*() {
-      const { peerId } = yield* NodeIdentity
-      const { key, page } = yield* PageServer
-      const replica = yield* Replica
-      const { checkpoints, needsRerun, requests, rooms } = this
-      let listed: ReadonlyArray<RoomState> = []
-      rooms.all = () => listed = Effect.runSync(replica.rooms).filter(({ ended }) => !ended)
-      rooms.known = () => listed.flatMap(({ room }) => replica.now(room) ?? [])
-      yield* RunningNodes.register({ page, peerId, playersPage: new URL(`#key=${key}`, page).href })
-      const start = yield* requests
-      yield* until(() => rooms.all().length > 0 || this.hasFailed, startMsMax)
-      yield* this.answer(start)
-      rooms.hosted = () => rooms.all().filter(({ reign }) => reign.host === peerId)
-      const send = (answer: Answer): void => Channel.report({ _tag: "answer", answer })
-      send({ _tag: "started", url: page, guestKey: key, needsMajority: this.game.ordering === "committed" })
-      const next = Effect.flatMap(requests, (request) => this.answer(request))
-      yield* supervised("dev channel", Effect.forever(Effect.map(next, send)))
-      yield* supervised("checkpoints", checkpoints.keepSaving)
-      yield* supervised("orphaned bots", every(botsEveryMs, Effect.suspend(() => this.replaceBots())))
-      yield* supervised("reruns", Effect.forever(Effect.all([needsRerun.await, this.rerun, needsRerun.close])))
-    }
-  )
+  readonly serve: Effect.Effect<void, never, ClusterConfig | NodeIdentity | PageServer | Replica | Scope.Scope> = Effect
+    .gen(
+      this,
+      function*() {
+        const { peerId } = yield* NodeIdentity
+        const { key, page } = yield* PageServer
+        const replica = yield* Replica
+        const { checkpoints, needsRerun, requests, rooms } = this
+        let listed: ReadonlyArray<RoomState> = []
+        rooms.all = () => listed = Effect.runSync(replica.rooms).filter(({ ended }) => !ended)
+        rooms.known = () => listed.flatMap(({ room }) => replica.now(room) ?? [])
+        yield* RunningNodes.register({ page, peerId, playersPage: new URL(`#key=${key}`, page).href })
+        yield* Effect.provide(DevReplays.start, CurrentGame.layer(this.game))
+        const start = yield* requests
+        yield* until(() => rooms.all().length > 0 || this.hasFailed, startMsMax)
+        yield* this.answer(start)
+        rooms.hosted = () => rooms.all().filter(({ reign }) => reign.host === peerId)
+        const send = (answer: Answer): void => Channel.report({ _tag: "answer", answer })
+        send({ _tag: "started", url: page, guestKey: key, needsMajority: this.game.ordering === "committed" })
+        const next = Effect.flatMap(requests, (request) => this.answer(request))
+        yield* supervised("dev channel", Effect.forever(Effect.map(next, send)))
+        yield* supervised("checkpoints", checkpoints.keepSaving)
+        yield* supervised("orphaned bots", every(botsEveryMs, Effect.suspend(() => this.replaceBots())))
+        yield* supervised("reruns", Effect.forever(Effect.all([needsRerun.await, this.rerun, needsRerun.close])))
+      }
+    )
 
   private answer(request: Request): Effect.Effect<Answer> {
     switch (request._tag) {

@@ -1,0 +1,159 @@
+/**
+ * Stores the recorded frames, and keeps the replays within their limits. Play never depends on it: a write that is slow or
+ * fails is finished in the background.
+ */
+import { Clock, Effect } from "effect"
+import type { ViewCache } from "../../../core/host/faults/ViewCache.ts"
+import { type RecordedRules, ReplayRecorder, type ReplayWrite } from "../../../core/storage/replays/ReplayRecorder.ts"
+import { ClusterStorageError } from "../../../services/cluster/ClusterStorage.ts"
+import { CurrentGame } from "../../../services/host/CurrentGame.ts"
+import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
+import { apart, repeatedly, supervised } from "../../../services/node/Supervisor.ts"
+import { ReplayDatabase, type ReplayDatabaseService } from "../../../services/storage/ReplayDatabase.ts"
+import { ReplayTables, type Retention } from "../../storage/replays/ReplayTables.ts"
+
+export interface ReplayWriter {
+  readonly recorderOf: (views: ViewCache, epoch: number) => ReplayRecorder
+  /** Returns once the writes are stored, or after a moment if the database is slow. It does not wait behind a backlog. */
+  readonly save: (writes: ReadonlyArray<ReplayWrite>) => Effect.Effect<void>
+}
+
+const megabyte = 1024 * 1024
+const dayMs = 86_400_000
+const waitMsMax = 100
+const retryAfterMs = 1_000
+const lastWriteWithinMs = 2_000
+const sweepEveryMs = 3_600_000
+const waitingBytesMax = 32 * megabyte
+/** PostgreSQL takes 1,664 values at once. */
+const valuesMax = 800
+
+const bytesOf = ({ pieces }: ReplayWrite): number => pieces.reduce((sum, { bytes }) => sum + bytes.length, 200)
+
+/** The first writes that fit into one transaction. Each replay has at most one, so their statements may be grouped by kind. */
+const batchOf = (waiting: ReadonlyArray<ReplayWrite>): ReadonlyArray<ReplayWrite> => {
+  const ids = new Set<string>()
+  let values = 0
+  for (const { id, pieces, players } of waiting) {
+    values += 3 + pieces.length + 3 * players.length
+    if (ids.has(id) || (values > valuesMax && ids.size > 0)) break
+    ids.add(id)
+  }
+  return waiting.slice(0, ids.size)
+}
+
+export const tablesOf = (
+  database: ReplayDatabaseService
+): Effect.Effect<ReplayTables, never, ClusterConfig | CurrentGame> =>
+  Effect.zipWith(
+    CurrentGame,
+    ClusterConfig,
+    ({ name }, { cluster }) => new ReplayTables(database, `${name}/${cluster}`)
+  )
+
+const nowMs = Effect.map(Clock.currentTimeMillis, Math.round)
+
+/** Deletes the expired replays, and then the oldest until the rest fit. */
+const sweep = Effect.fnUntraced(
+  function*(database: ReplayDatabaseService, tables: ReplayTables, totalBytesMax: number) {
+    while ((yield* tables.deleteExpired(yield* nowMs)) > 0);
+    const totalBytes = yield* tables.totalBytes()
+    let excessBytes = Math.min(totalBytes, Math.max(totalBytes - totalBytesMax, -(yield* database.spareBytes)))
+    let replays = 0
+    while (excessBytes > 0) {
+      const oldest = yield* tables.oldest()
+      if (oldest.length === 0) break
+      for (const one of oldest) {
+        if (excessBytes <= 0) break
+        yield* tables.delete([one])
+        excessBytes -= one.bytes
+        replays++
+      }
+    }
+    if (replays > 0) yield* Effect.annotateLogs(Effect.logInfo("replays deleted early to make space"), { replays })
+  },
+  Effect.catchAll(({ detail }) => Effect.annotateLogs(Effect.logWarning("replay cleanup failed"), { reason: detail }))
+)
+
+const diskFull = new ClusterStorageError({
+  reason: "away",
+  detail: "the disk is nearly full, and the rooms come first"
+})
+
+/** Null unless this node records replays. */
+export const make = Effect.gen(function*() {
+  const database = yield* ReplayDatabase
+  if (database === null) return null
+  const game = yield* CurrentGame
+  const tables = yield* tablesOf(database)
+  const totalBytesMax = (game.replays?.totalMegabytes ?? Infinity) * megabyte
+  const isSweepDue = Effect.unsafeMakeLatch(game.replays !== undefined)
+  yield* supervised(
+    "replay cleanup",
+    repeatedly(Effect.all([
+      Effect.timeoutOption(isSweepDue.await, sweepEveryMs),
+      isSweepDue.close,
+      sweep(database, tables, totalBytesMax),
+      Effect.sleep(retryAfterMs)
+    ]))
+  )
+  if (game.replays === undefined) return null
+
+  const { keepMs, megabytes } = game.replays
+  const unfinishedMs = keepMs + (game.lifetime?.roomMs ?? 0) + dayMs
+  const retention: Retention = { keepMs, unfinishedMs, bytesMax: Math.floor(megabytes * megabyte) }
+  const waiting: Array<ReplayWrite> = []
+  const hasWork = Effect.unsafeMakeLatch(false)
+  const isIdle = Effect.unsafeMakeLatch(true)
+  let waitingBytes = 0
+  let unsweptBytes = 0
+  let spareBytes = 0
+  let isBehind = false
+  let isFailing = false
+
+  const writeBatch = Effect.gen(function*() {
+    const batch = batchOf(waiting)
+    const bytes = batch.reduce((sum, one) => sum + bytesOf(one), 0)
+    // The rooms use the disk too, so its space is read again after each megabyte.
+    if (spareBytes < bytes) spareBytes = Math.min(yield* database.spareBytes, Math.max(bytes, megabyte))
+    if (spareBytes < 0) return yield* Effect.zipRight(isSweepDue.open, diskFull)
+    yield* tables.write(batch, game.version, yield* nowMs, retention)
+    waiting.splice(0, batch.length)
+    waitingBytes -= bytes
+    spareBytes -= bytes
+    unsweptBytes += bytes
+    if (unsweptBytes > totalBytesMax / 32) {
+      unsweptBytes = 0
+      isSweepDue.unsafeOpen()
+    }
+    if (isFailing) yield* Effect.logInfo("replay storage recovered")
+    isFailing = false
+    if (waiting.length > 0) return
+    isBehind = false
+    hasWork.unsafeClose()
+    isIdle.unsafeOpen()
+  }).pipe(Effect.catchAll(Effect.fnUntraced(function*({ detail }) {
+    if (!isFailing) yield* Effect.annotateLogs(Effect.logWarning("replay storage problem"), { reason: detail })
+    isFailing = true
+    yield* Effect.sleep(retryAfterMs)
+  })))
+  yield* supervised("replay writer", repeatedly(hasWork.whenOpen(writeBatch)))
+  yield* Effect.addFinalizer(() => apart(Effect.timeoutOption(isIdle.await, lastWriteWithinMs)))
+
+  const writer: ReplayWriter = {
+    recorderOf: (views, epoch) => new ReplayRecorder(game as RecordedRules, views, epoch),
+    save: Effect.fnUntraced(function*(writes) {
+      for (const write of writes) {
+        // The replay then has a gap, but it still ends.
+        if (waitingBytes > waitingBytesMax * (write.ending === null ? 1 : 2)) continue
+        waiting.push(write)
+        waitingBytes += bytesOf(write)
+        isIdle.unsafeClose()
+        hasWork.unsafeOpen()
+      }
+      if (writes.length === 0 || isBehind) return
+      isBehind = (yield* Effect.timeoutOption(isIdle.await, waitMsMax))._tag === "None" && waiting.length > 0
+    })
+  }
+  return writer
+})

@@ -1,0 +1,47 @@
+/** A `ReplayDatabase` in the cluster's PostgreSQL database. It connects when it is first used. */
+import { Effect, Layer, Logger, LogLevel } from "effect"
+import { ClusterStorageError } from "../../../services/cluster/ClusterStorage.ts"
+import type { SqlRows } from "../../../services/storage/PlayerDatabase.ts"
+import { ReplayDatabase, type ReplayDatabaseService } from "../../../services/storage/ReplayDatabase.ts"
+import { sql } from "../players/Sql.ts"
+import { bound } from "../postgres/PlayerDatabasePostgres.ts"
+import * as PostgresDatabase from "../postgres/PostgresDatabase.ts"
+import { revokeDefaultGrants } from "../postgres/PostgresGrants.ts"
+import { schema, tableNames } from "./ReplayTables.ts"
+
+const withinMs = 30_000
+
+const findTables = `SELECT ${tableNames.map((name) => `to_regclass('${name}') IS NOT NULL`).join(" AND ")} AS "exist"`
+const createTables = `SELECT pg_advisory_xact_lock(hashtext('hostless_replays')); ${schema}; ${revokeDefaultGrants}`
+
+const make = Effect.fnUntraced(function*(url: string, isRecorded: boolean) {
+  // The cluster's storage already warns about this address.
+  const { lane } = yield* Logger.withMinimumLogLevel(PostgresDatabase.make(url), LogLevel.Error)
+  const read = lane("read", 1, withinMs)
+  const write = lane("write", 1, withinMs)
+  let exist = false
+
+  /** A game that records nothing has no tables, unless another version of it has made them. */
+  const run = Effect.fnUntraced(
+    function*(request: Effect.Effect<SqlRows, ClusterStorageError>) {
+      exist ||= (yield* read(findTables))[0]!["exist"] === true
+      if (!exist && !isRecorded) return []
+      if (!exist) yield* write(createTables)
+      return yield* request
+    },
+    Effect.mapError(({ detail }) => {
+      exist = false
+      return new ClusterStorageError({ reason: "away", detail })
+    })
+  )
+
+  return {
+    read: (statement) => run(read(bound([statement]))),
+    write: (statements) => Effect.asVoid(run(write(bound([sql`SET LOCAL synchronous_commit = off`, ...statements])))),
+    scrub: Effect.void,
+    spareBytes: Effect.succeed(Infinity)
+  } satisfies ReplayDatabaseService
+})
+
+export const layer = (url: string, isRecorded: boolean): Layer.Layer<never, ClusterStorageError> =>
+  Layer.scoped(ReplayDatabase, make(url, isRecorded))

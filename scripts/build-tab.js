@@ -50,6 +50,15 @@ const copiesForRules = {
 }
 
 /**
+ * No client connects with the games of this folder: a Worker has none, and `openSession` brings its own tools.
+ * @type {import("rolldown").Plugin}
+ */
+const withoutClientTools = {
+  name: "without-client-tools",
+  load: { filter: { id: /games.WholeGameTools\.ts/ }, handler: () => "export const wholeGameTools = null" }
+}
+
+/**
  * A bundler keeps an unused constant if computing it might have an effect, and so it keeps every schema of a module.
  * The declarations in these modules have none, so each is wrapped in a call that is marked as pure.
  * @type {import("rolldown").Plugin}
@@ -112,7 +121,7 @@ const [chunks, qr] = await Promise.all([
       "run-committed": "src/worker/ownCommitted.ts",
       ...libraries
     },
-    plugins: [copiesForRules, pureDeclarations]
+    plugins: [withoutClientTools, copiesForRules, pureDeclarations]
   }),
   // For a shell that is built with an app, whose project lacks this package.
   bundle("qr", { input: { qrcode: "qrcode" } }),

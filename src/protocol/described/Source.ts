@@ -1,5 +1,8 @@
 /** Writes data, such as descriptions, as the source of a module. Equal objects are written once. */
 
+/** The name of an object until `finish`. It begins with a character for private use. */
+const placeholders = /\u{f0000}(\d+);/gu
+
 const primitive = (value: unknown): string => {
   if (typeof value === "symbol") {
     const key = Symbol.keyFor(value)
@@ -22,7 +25,7 @@ export class SourceWriter {
   private readonly thunks: Array<() => unknown> = []
 
   /**
-   * An expression for the value, which may use the `declarations`.
+   * An expression for the value, to be used in the argument of `finish`.
    * @throws TypeError unless it is data.
    */
   expression(value: unknown): string {
@@ -35,17 +38,23 @@ export class SourceWriter {
     return name
   }
 
-  /** Call it last. */
-  declarations(): string {
-    const thunks: Array<string> = []
+  /** Completes statements that contain expressions. An object that occurs once is written in place, which compresses better. */
+  finish(statements: string): string {
+    let body = statements
     for (const [at, thunk] of this.thunks.entries()) {
-      thunks.push(`function $f${at}() { return ${this.expression(thunk())} }\n`)
+      body += `function $f${at}() { return ${this.expression(thunk())} }\n`
     }
-    return Array.from(this.namesBySource, ([source, name]) => `const ${name} = ${source}\n`).concat(thunks).join("")
+    const sources = [...this.namesBySource.keys()]
+    const uses = sources.map(() => 0)
+    for (const [, at] of (sources.join() + body).matchAll(placeholders)) uses[Number(at)]!++
+    const filled = (text: string): string =>
+      text.replace(placeholders, (_, at: string) => uses[Number(at)] === 1 ? filled(sources[Number(at)]!) : `$${at}`)
+    return sources.map((source, at) => uses[at]! > 1 ? `const $${at} = ${filled(source)}\n` : "").join("") +
+      filled(body)
   }
 
   private declare(source: string): string {
-    const name = this.namesBySource.get(source) ?? `$${this.namesBySource.size}`
+    const name = this.namesBySource.get(source) ?? `\u{f0000}${this.namesBySource.size};`
     this.namesBySource.set(source, name)
     return name
   }
@@ -69,5 +78,5 @@ export class SourceWriter {
 export const moduleOf = (exported: Readonly<Record<string, unknown>>): string => {
   const writer = new SourceWriter()
   const lines = Object.entries(exported).map(([name, value]) => `export const ${name} = ${writer.expression(value)}\n`)
-  return writer.declarations() + lines.join("")
+  return writer.finish(lines.join(""))
 }

@@ -78,10 +78,10 @@ const sourceOf = (game: AnyGame, name: string, file: string): string => {
     ...views && { views },
     ...(views === null || game.predictMove) && { loadRules: new Code(`() => ${importing}`) }
   })
-  return `import { absentRule, describedGame } from "hostless/client"\n${writer.declarations()}`
-    // The download starts with the page. `connect` reports a failure.
-    + (views === null ? `${importing}.catch(() => {})\n` : "")
-    + `export default describedGame(${members}, ${parts})\n`
+  // The download starts with the page. `connect` reports a failure.
+  const preloading = views === null ? `${importing}.catch(() => {})\n` : ""
+  return `import { absentRule, describedGame } from "hostless/client"\n`
+    + writer.finish(`${preloading}export default describedGame(${members}, ${parts})\n`)
 }
 
 /**

@@ -74,7 +74,7 @@ describe("a description", () => {
       other: 21
     }, "/game.ts")
     assert.notInclude(plain, "/game.ts")
-    assert.match(predicted!, /"views".*"loadRules"/)
+    assert.match(predicted!, /"views".*"loadRules"/s)
     assert.match(pong!, /^import\("\/game.ts"\)/m)
     assert.deepStrictEqual([prepared, other], [undefined, undefined])
   })

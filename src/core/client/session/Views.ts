@@ -16,7 +16,10 @@ import type { OwnView, RoomView, SharedView } from "../../../protocol/View.ts"
 import { type Ack, basesMax, type ViewBits } from "../../../protocol/ViewBits.ts"
 import { readAs, Unreadable } from "../../data/codec/Bits.ts"
 import { apply, isPatch } from "../../data/Delta.ts"
+import { continues } from "./Continuation.ts"
 import type { ViewReader } from "./ViewCodec.ts"
+
+export { continues }
 
 /** The relevant fields of a message that carries a view. */
 export type ViewMessage =
@@ -73,17 +76,6 @@ export const resyncAgainAfterMs = 500
 
 /** Where in a room's log a view is. */
 export type Position = Pick<RoomView, "clock" | "lineage" | "seq">
-
-/**
- * Whether a view's log contains all events behind an earlier view. Also false if the lineage does not reach back that
- * far.
- */
-export const continues = (before: Position, { lineage, seq }: Position): boolean => {
-  const { reign } = before.lineage.at(-1)!
-  const at = lineage.findIndex((entry) => equals(entry.reign, reign))
-  return at >= 0 && before.seq <= seq && before.seq >= lineage[at]!.seq &&
-    before.seq < (lineage[at + 1]?.seq ?? Infinity)
-}
 
 /**
  * If a view's log has parted from that of an earlier one, the number of ticks that only the earlier one has. Null if one

@@ -7,7 +7,8 @@
 import type { SeatId } from "../../../protocol/Ids.ts"
 import type { Ledger } from "../../room/InputLedger.ts"
 import { Prediction } from "../prediction/Prediction.ts"
-import { continues, type ReceivedView } from "../session/Views.ts"
+import { continues } from "../session/Continuation.ts"
+import type { ReceivedView } from "../session/Views.ts"
 import { type Point, type Points, Smoothing } from "./Smoothing.ts"
 
 // oxlint-disable-next-line typescript/no-explicit-any -- each game has its own view types

@@ -107,3 +107,11 @@ it.each([
     assert.deepEqual(state, { log: [0, 1, 2, 3, 4, 5, 6, 7, 8] })
   }, alone)
 })
+
+it("a lone server seats its first player without waiting for another poll of its shards or runners", () =>
+  audited("runners", async ({ running, world }) => {
+    const beganMs = world.nowMs
+    await running.start("server")
+    await running.join("Ada")
+    assert.isBelow(world.nowMs - beganMs, 200)
+  }, { nodes: [], players: [] }))

@@ -21,6 +21,7 @@ import { jsonReader } from "../../protocol/Reading.ts"
 import { type Member, type Registry, shardCount } from "../../protocol/Registry.ts"
 import { Calls } from "../network/links/Calls.ts"
 import { KnownRegistry } from "./KnownRegistry.ts"
+import { OwnLink } from "./OwnLink.ts"
 import * as Ring from "./Ring.ts"
 
 const bodyBytesMax = 16 * 1024
@@ -118,20 +119,28 @@ export const refreshEveryMs = 250
 const pollWaitMs = 3_000
 
 /** Each poll costs `Sharding` several fibers, so it waits for a new registry. */
-const longPolling = Layer.effect(
-  RunnerStorage,
-  Effect.zipWith(RunnerStorage, KnownRegistry, (storage, known) => {
-    const changed = Effect.unsafeMakeLatch(true)
-    known.watch(() => changed.unsafeOpen())
-    const untilChange = Effect.zipRight(Effect.timeoutOption(changed.await, pollWaitMs), changed.close)
-    return { ...storage, getRunners: Effect.zipRight(untilChange, storage.getRunners) }
-  })
-)
+const longPolling = (self: Self | null) =>
+  Layer.effect(
+    RunnerStorage,
+    Effect.gen(function*() {
+      const storage = yield* RunnerStorage
+      const known = yield* KnownRegistry
+      const changed = Effect.unsafeMakeLatch(true)
+      known.watch(() => changed.unsafeOpen())
+      // A lone server's runner is about to join. An empty list would keep its gateway from seeing that for `refreshEveryMs`.
+      const awaitsRunner = self === null && (yield* OwnLink)?.isAlone === true
+      const next = Effect.repeat(Effect.zipRight(changed.await, changed.close), {
+        until: () => !awaitsRunner || known.now.joined > 0
+      })
+      const untilChange = Effect.timeoutOption(next, pollWaitMs)
+      return { ...storage, getRunners: Effect.zipRight(untilChange, storage.getRunners) }
+    })
+  )
 
 /** With `self` null, runs as a client only. */
 export const layer = (group: string, self: Self | null) =>
   Layer.fresh(Sharding.layer.pipe(
-    Layer.provide([runners, polledStorage, longPolling]),
+    Layer.provide([runners, polledStorage, longPolling(self)]),
     Layer.provide([RunnerHealth.layerNoop, MessageStorage.layerNoop, Snowflake.layerGenerator]),
     Layer.provide(ShardingConfig.layer({
       runnerAddress: Option.fromNullable(self && Ring.addressOf(self)),

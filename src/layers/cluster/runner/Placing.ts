@@ -7,6 +7,7 @@ import * as ShardId from "@effect/cluster/ShardId"
 import { Effect } from "effect"
 import { locksOf } from "../../../core/cluster/Registry.ts"
 import { type LockChange, type Member, type Registry, shardCount } from "../../../protocol/Registry.ts"
+import { ClusterStorage } from "../../../services/cluster/ClusterStorage.ts"
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import { runner } from "../../../services/node/Supervisor.ts"
 import { KnownRegistry } from "../KnownRegistry.ts"
@@ -43,10 +44,17 @@ const locksFor = Effect.fnUntraced(function*({ group, membership }: RunnerContex
   const { peerId } = yield* NodeIdentity
   const ids = Array.from({ length: shardCount }, (_, shard) => ShardId.make(group, shard + 1))
   const held = () => Array.from(shards.owned.keys(), (shard) => ids[shard]!)
+  // `Sharding` asks for the shards before the runner has joined, and then waits a second before it asks again. A runner that has
+  // its storage to itself gets them all anyway, so that first request waits for its membership.
+  const { isExclusive } = yield* ClusterStorage
+  const mustWait = (): boolean => isExclusive && membership.me === undefined
+  const changed = Effect.unsafeMakeLatch()
+  known.watch(() => changed.unsafeOpen())
 
   const storage: Omit<RunnerStorage["Type"], "release"> = {
     ...listing(() => known.now, group, { peerId, group }),
     acquire: Effect.fnUntraced(function*(_, given) {
+      while (mustWait()) yield* Effect.zipRight(changed.close, changed.await)
       const wanted = Array.from(given, ({ id }) => id - 1)
       const free = wanted.filter((shard) => locksOf(known.now, group)[shard] === null)
       if (free.length > 0 && membership.me) {

@@ -61,9 +61,14 @@ const readIfPossible = (file) => {
  * @param {string} file the bundle
  * @param {string} cacheFile where its code is cached. If that is not writable, the bundle is compiled every time.
  * @param {boolean} [isServer] A server writes only the first stage, so that it does not pause once it has players.
+ * @param {(path: string) => void} [beforeRequire] is called with each path that the bundle requires, and may run that file.
  */
-export const runCached = (file, cacheFile, isServer = false) => {
+export const runCached = (file, cacheFile, isServer = false, beforeRequire = () => {}) => {
   const require = module.createRequire(file)
+  const requiring = (/** @type {string} */ path) => {
+    beforeRequire(path)
+    return require(path)
+  }
   const source = read(file)
   // V8 checks its own version and flags, but would run code that is damaged or belongs to another build.
   const ofSource = require("node:crypto").createHash("sha256").update(source)
@@ -77,9 +82,12 @@ export const runCached = (file, cacheFile, isServer = false) => {
     filename: file,
     cachedData: isIntact ? data.subarray(stageBytes) : undefined
   })
+  const completed = isIntact && !script.cachedDataRejected ? data[0] ?? 0 : 0
+  // An idle node may never collect its garbage, and these are megabytes.
+  for (const { buffer } of [source, stored]) if (buffer instanceof ArrayBuffer && buffer.resizable) buffer.resize(0)
   // Chunks that the bundle loads on demand require it in turn.
   const bundle = require.cache[file] = Object.assign(new module(file), { filename: file, loaded: true })
-  script.runInThisContext()(bundle.exports, require, bundle, file, dirname(file))
+  script.runInThisContext()(bundle.exports, Object.assign(requiring, require), bundle, file, dirname(file))
 
   const store = (/** @type {number} */ stages) => {
     try {
@@ -93,7 +101,6 @@ export const runCached = (file, cacheFile, isServer = false) => {
       // The next start only takes longer.
     }
   }
-  const completed = isIntact && !script.cachedDataRejected ? data[0] ?? 0 : 0
   const dueMs = isServer ? stagesMs.slice(0, 1) : stagesMs
   dueMs.forEach((ms, stage) => stage < completed || setTimeout(store, ms, stage + 1).unref())
 }

@@ -4,7 +4,7 @@ import "./oldNode.js"
 import { existsSync } from "node:fs"
 // The default export, because on an old Node a missing named export fails before the version check can run.
 import module from "node:module"
-import { dirname, join } from "node:path"
+import { basename, dirname, join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { runCached } from "./codeCache.js"
 import { sizeHeapByLoad } from "./heap.js"
@@ -18,12 +18,23 @@ const at = (path) => fileURLToPath(new URL(path, import.meta.url))
 const args = withGameInPlace(process.argv.slice(2))
 process.argv = [...process.argv.slice(0, 2), ...args]
 const isServer = ["serve", "runner", "gateway"].includes(args[0] ?? "")
+const isOverview = args.length === 0 || (args.length === 1 && ["--help", "-h", "--version"].includes(args[0] ?? ""))
 /** Cached code starts faster and spares the parser's 30 MB, but has no source map. */
 const isCached = (args[0] === "play" || isServer) && !process.sourceMapsEnabled
 
+const waitingChunks = new Set(["node", "peer", "server"])
+
+/** Runs one of the program's chunks from the code cache, unless it is another file or has run. @param {string} directory @param {string} chunk */
+const runChunk = (directory, chunk) => {
+  const file = join(directory, `${chunk}.cjs`)
+  if (!waitingChunks.delete(chunk) || file in module.createRequire(file).cache) return
+  const cacheFile = join(directory, `../../.cache/${chunk}-${process.version}-${process.arch}.bin`)
+  runCached(file, cacheFile, isServer, (path) => runChunk(directory, basename(path, ".cjs")))
+}
+
 /** @param {string | null} own the file of the user's own game, if the command line names one */
 const runProgram = async (own) => {
-  const entry = `dist/program/${own === null ? "main.cjs" : "own.cjs"}`
+  const entry = `dist/program/${isOverview ? "help.cjs" : own === null ? "main.cjs" : "own.cjs"}`
   // `hostless-cli` has dist/ next to this file; a checkout and the `hostless` package have it one level up.
   const main = existsSync(at(entry)) ? at(entry) : at(`../${entry}`)
   const build = at("../scripts/build.js")
@@ -45,8 +56,9 @@ const runProgram = async (own) => {
     console.error(problem)
     process.exitCode = 1
   } else {
-    const cacheFile = join(main, `../../../.cache/play-${process.version}-${process.arch}.bin`)
-    if (isCached) runCached(join(dirname(main), "play.cjs"), cacheFile, isServer)
+    // By default, `serve` runs a built-in game among peers. If its options choose otherwise, it loads the other chunk too.
+    const isPeer = args[0] === "play" || (args[0] === "serve" && own === null)
+    for (const chunk of isCached ? ["node", isPeer ? "peer" : "server"] : []) runChunk(dirname(main), chunk)
     module.createRequire(main)(main)
     if (isServer) sizeHeapByLoad()
   }

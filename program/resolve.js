@@ -1,4 +1,4 @@
-/** A Node resolve hook for the modules of a user's game (see src/programs/rules/Libraries.ts). */
+/** Node's hooks for the modules of a user's game (see src/programs/rules/Libraries.ts). */
 import { readFileSync } from "node:fs"
 import { createRequire } from "node:module"
 import { pathToFileURL } from "node:url"
@@ -6,14 +6,21 @@ import { pathToFileURL } from "node:url"
 /** The names that the program exports for each library. @type {Readonly<Record<string, ReadonlyArray<string>>>} */
 let provided = {}
 
-/** @param {typeof provided} names */
-export const initialize = (names) => {
+/** The modules of a server's built file, by URL. @type {ReadonlyMap<string, string>} */
+let embedded = new Map()
+
+/** @param {typeof provided} names @param {typeof embedded} modules */
+export const initialize = (names, modules) => {
   provided = names
+  embedded = modules
 }
+
+/** @param {string} url */
+const embeddedAt = (url) => embedded.get(url.replace(/\?.*/, ""))
 
 /** Whether a module imports nothing of `effect` that the program lacks. @param {string} url */
 const isContent = (url) => {
-  const text = readFileSync(new URL(url), "utf8")
+  const text = embeddedAt(url) ?? readFileSync(new URL(url), "utf8")
   const lists = [...text.matchAll(/\bimport\s*\{([^}]*)\}\s*from\s*["']effect["']/g)].map(([, list]) => list)
   const names = lists.join().split(",").flatMap((part) => /[\w$]+/.exec(part) ?? [])
   return lists.length === text.match(/["'`]effect["'`]/g)?.length &&
@@ -34,6 +41,7 @@ const isOwn = (url) => url.startsWith("file:") && !/\/node_modules\/(?!\.hostles
 
 /** @type {import("node:module").ResolveHookSync} */
 export const resolve = (specifier, context, next) => {
+  if (embeddedAt(specifier) !== undefined) return { url: specifier, format: "module", shortCircuit: true }
   const { conditions, parentURL = "" } = context
   const isProvided = Object.hasOwn(provided, specifier) && conditions.includes("import") && isOwn(parentURL)
     && (specifier !== "effect" || isContent(parentURL))
@@ -52,4 +60,10 @@ export const resolve = (specifier, context, next) => {
   } catch (error) {
     return asDirectory(error)
   }
+}
+
+/** @type {import("node:module").LoadHookSync} */
+export const load = (url, context, next) => {
+  const source = embeddedAt(url)
+  return source === undefined ? next(url, context) : { format: "module", source, shortCircuit: true }
 }

@@ -4,7 +4,8 @@
  * smaller process exits sooner when killed, which shortens failover. The code is not minified, so stack traces show
  * real names and readable lines. In a checkout, `node --enable-source-maps` also shows the source files.
  */
-import { readFileSync, writeFileSync } from "node:fs"
+import { execFileSync } from "node:child_process"
+import { readFileSync, rmSync, writeFileSync } from "node:fs"
 import { join, resolve } from "node:path"
 import { build } from "rolldown"
 import { licencesOf, packagesOf } from "./bundling.js"
@@ -73,6 +74,28 @@ const addonChunk = {
   load: { filter: { id: /addon$/ }, handler: (id) => id === "\0addon" ? `module.exports = require("${addon}")` : null }
 }
 
+/**
+ * Names the chunks that `program/codeCache.js` caches: `peer` for a node of a peer cluster, `server` for one with a storage, and
+ * `node` for what both need. Other commands share them.
+ * @returns {import("rolldown").CodeSplittingNameFunction}
+ */
+const cachedChunks = () => {
+  /** @type {ReadonlyArray<ReadonlySet<string>> | undefined} */
+  let sets
+  return (id, context) => {
+    const importedBy = (/** @type {ReadonlyArray<string>} */ ...entries) => {
+      const ids = new Set(
+        ["cli/CommandLine.ts", "host/Serve.ts", ...entries].map((one) => join(root, "src/programs", one))
+      )
+      for (const one of ids) context.getModuleInfo(one)?.importedIds.forEach((imported) => ids.add(imported))
+      return ids
+    }
+    sets ??= [importedBy("play/Play.ts"), importedBy("cluster/Running.ts")]
+    const [isOfPeer, isOfServer] = sets.map((ids) => ids.has(id))
+    return isOfPeer && isOfServer ? "node" : isOfPeer ? "peer" : isOfServer ? "server" : null
+  }
+}
+
 /** `program/codeCache.js` can cache only a script, so the command is CommonJS. @param {string} dir */
 const program = async (dir) => {
   const { output } = await bundle(
@@ -80,6 +103,7 @@ const program = async (dir) => {
     {
       input: {
         main: "src/programs/main.ts",
+        overview: "src/programs/overview.ts",
         own: "src/programs/own.ts",
         simulation: "src/programs/measure/simulate/worker.ts"
       },
@@ -90,16 +114,16 @@ const program = async (dir) => {
       format: "cjs",
       strict: true,
       entryFileNames: "[name].cjs",
-      chunkFileNames: ({ name }) => name === "play" ? "play.cjs" : "[name]-[hash].cjs",
-      // `play` and all that it imports are one chunk, which `program/codeCache.js` caches and other commands share.
-      codeSplitting: {
-        groups: [{ name: "play", test: /src[\\/]programs[\\/](?:play[\\/]Play|cli[\\/]CommandLine)\.ts$/ }]
-      }
+      chunkFileNames: ({ name }) => ["node", "peer", "server"].includes(name) ? "[name].cjs" : "[name]-[hash].cjs",
+      codeSplitting: { groups: [{ name: cachedChunks() }] }
     }
   )
   await bundle(dir, { input: "src/layers/consensus/raft/storageThreadMain.ts" })
   await bundle(dir, { input: "src/layers/storage/sqlite/sqliteThreadMain.ts" })
   await bundle(dir, { input: "src/programs/rules/compiler.ts" }, { format: "cjs", entryFileNames: "[name].cjs" })
+  await bundle(dir, { input: "src/programs/help.ts" }, { format: "cjs", entryFileNames: "[name].cjs" })
+  writeFileSync(join(dir, "overview.json"), execFileSync(process.execPath, [join(dir, "overview.cjs")]))
+  for (const name of ["overview.cjs", "overview.cjs.map"]) rmSync(join(dir, name), { force: true })
   const licences = licencesOf(root, "Third-party licences in the program", packagesOf(root, output))
   writeFileSync(join(dir, "licences.md"), `${licences}\n\n#${readFileSync(join(root, "NOTICE.md"), "utf8")}`)
 }

@@ -63,7 +63,7 @@ export const measure = async () => {
   const lines = textsIn(join(root, "src"), /\.(?:[jt]sx?|css|html)$/).map((text) => text.split("\n").length - 1)
   return {
     "package, unpacked bytes": packed.unpackedSize,
-    "program's main chunk, bytes": statSync(join(root, "dist/program/play.cjs")).size,
+    "program's main chunk, bytes": statSync(join(root, "dist/program/node.cjs")).size,
     "client with the arena's rules, gzipped bytes": gzippedBytes((await bundleClient()).map(({ code }) => code)),
     ...measureSites(),
     "src, lines": sum(lines),

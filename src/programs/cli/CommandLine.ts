@@ -8,6 +8,7 @@ import { version } from "../Version.ts"
 import * as Arguments from "./Arguments.ts"
 import { failed } from "./ExitCode.ts"
 import * as Help from "./Help.ts"
+import { columnsOfOutput, type HelpPage } from "./HelpPage.ts"
 import * as Ink from "./Ink.ts"
 import * as Logging from "./Logging.ts"
 import * as Redaction from "./Redaction.ts"
@@ -48,8 +49,7 @@ export const run = <Name extends string, E, A>(
       : Console.error(`hostless: unexpected error. Please report this as a bug.\n${Cause.pretty(cause)}`)
   }
 
-  const columns = Math.min(process.stdout.columns ?? 100, 120)
-  const help = Help.asked(root.descriptor, program, args, Ink.ofOutput(), columns, groups)
+  const help = Help.asked(root.descriptor, program, args, Ink.ofOutput(), columnsOfOutput(), groups)
   const usageError = help === null ? Help.usageError(root.descriptor, program, args) ?? cleaned.errors[0] ?? null : null
   const refuse = (why: string) => Effect.zipRight(Console.error(why), failed)
   const asked = logging === null
@@ -76,19 +76,28 @@ export const run = <Name extends string, E, A>(
 // oxlint-disable-next-line typescript/no-explicit-any -- a command is invariant in its name and its options
 type AnyCommand = Command.Command<any, NodeContext.NodeContext | Scope.Scope, unknown, any>
 
+export type Commands = Readonly<Record<string, () => Promise<AnyCommand>>>
+
+const rootOf = async (loaders: ReadonlyArray<Commands[string]>) =>
+  Command.make("hostless").pipe(
+    Command.withDescription("Multiplayer games that outlive their host."),
+    Command.withSubcommands(await Promise.all(loaders.map((load) => load())) as [AnyCommand])
+  )
+
+/** The page of `hostless --help`. */
+export const overviewOf = async (commands: Commands, groups: Help.Groups): Promise<HelpPage | null> =>
+  Help.pageFor((await rootOf(Object.values(commands))).descriptor, "hostless", ["--help"], groups)
+
 /**
  * Runs `hostless` with commands that are loaded on demand, because loading takes most of a command's start-up. The
  * program's help, a typo, completions and the wizard need all of them.
  */
 export const runHostless = (
-  commands: Readonly<Record<string, () => Promise<AnyCommand>>>,
+  commands: Commands,
   groups?: Help.Groups
 ): void => {
   const [, [name = "", ...rest]] = splitLogLevel(process.argv.slice(2))
   const isOne = Object.hasOwn(commands, name) && !rest.some((arg) => /^--(?:completions|wizard)/.test(arg))
-  const root = Command.withDescription(Command.make("hostless"), "Multiplayer games that outlive their host.")
   // The caller must not await this at its top level: the commands' chunks import from it, and would wait forever.
-  void Promise.all((isOne ? [commands[name]!] : Object.values(commands)).map((load) => load())).then((loaded) =>
-    run(Command.withSubcommands(root, loaded as [AnyCommand]), "hostless", groups)
-  )
+  void rootOf(isOne ? [commands[name]!] : Object.values(commands)).then((root) => run(root, "hostless", groups))
 }

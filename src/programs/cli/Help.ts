@@ -3,6 +3,7 @@
  * lines per option and is as wide as the longest usage line.
  */
 import { CliConfig, CommandDescriptor, type HelpDoc, type Span } from "@effect/cli"
+import { type Entry, type HelpPage, render } from "./HelpPage.ts"
 import type { Ink } from "./Ink.ts"
 import { didYouMean } from "./Suggestions.ts"
 
@@ -62,13 +63,6 @@ const blocksOf = (doc: HelpDoc.HelpDoc): ReadonlyArray<Block> =>
 
 const paragraphsOf = (doc: HelpDoc.HelpDoc): ReadonlyArray<string> =>
   blocksOf(doc).flatMap((block) => block._tag === "Paragraph" || block._tag === "Header" ? [textOf(block.value)] : [])
-
-interface Entry {
-  readonly name: string
-  readonly text: string
-  /** The values of an option that takes one of a fixed set. */
-  readonly choices?: ReadonlyArray<string>
-}
 
 /** The most columns that an option's name and choices may take. */
 const nameColumnsMax = 60
@@ -142,27 +136,6 @@ const find = (root: Descriptor, program: string, args: ReadonlyArray<string>) =>
   return { command, name: [program, ...path].join(" "), rest: args.slice(path.length) }
 }
 
-const indented = (entries: ReadonlyArray<Entry>, ink: Ink, columns: number): ReadonlyArray<string> => {
-  const left = Math.min(30, Math.max(...entries.map(({ name }) => name.length)))
-  return entries.flatMap(({ name, text }) => {
-    const lines = wrap(text, Math.max(30, columns - left - 4))
-    const hanging = lines.map((line) => `  ${" ".repeat(left)}  ${line}`)
-    return name.length > left
-      ? [`  ${ink.bold(name)}`, ...hanging]
-      : [`  ${ink.bold(name)}${" ".repeat(left - name.length)}  ${lines[0] ?? ""}`.trimEnd(), ...hanging.slice(1)]
-  })
-}
-
-const wrap = (text: string, columns: number): ReadonlyArray<string> => {
-  const lines: Array<string> = []
-  for (const word of text.split(" ")) {
-    const last = lines.at(-1)
-    if (last !== undefined && last.length + 1 + word.length <= columns) lines[lines.length - 1] = `${last} ${word}`
-    else lines.push(word)
-  }
-  return lines
-}
-
 const globalOptions: ReadonlyArray<Entry> = [
   { name: "--help, -h", text: "shows help for the program or for a command" },
   { name: "--version", text: "prints the version" },
@@ -189,15 +162,13 @@ const underHeadings = (
   return [...groups, [groups.length === 0 ? "Options" : "Other options", others]]
 }
 
-/** The help text that the arguments ask for, or null if the command should run. */
-export const asked = (
+/** The page that the arguments ask for, or null if the command should run. */
+export const pageFor = (
   root: Descriptor,
   program: string,
   args: ReadonlyArray<string>,
-  ink: Ink,
-  columns: number,
-  groups: Groups = {}
-): string | null => {
+  groups: Groups
+): HelpPage | null => {
   const { command, name, rest } = find(root, program, args)
   const unfinished = rest.length === 0 && subcommandsOf(command).length > 0 && !runsAlone(command)
   const end = rest.indexOf("--")
@@ -220,19 +191,31 @@ export const asked = (
     ...positional.map((entry) => entry.name),
     ...(named.length > 0 ? ["[options]"] : [])
   ].join(" ")
-  const section = (title: string, entries: ReadonlyArray<Entry>): ReadonlyArray<string> =>
-    entries.length === 0 ? [] : ["", ink.bold(title), ...indented(entries, ink, columns)]
-  return [
-    ink.bold(usage),
-    "",
-    ...wrap(describe(command), columns),
-    ...[...grouped, ["Commands", others] as const].flatMap(([title, names]) =>
-      section(title, names.map((sub) => below.get(sub)!))
-    ),
-    ...section("Arguments", positional),
-    ...underHeadings(name.slice(program.length + 1), named).flatMap(([title, entries]) => section(title, entries)),
-    ...section("Global options", globalOptions)
-  ].join("\n")
+  return {
+    usage,
+    description: describe(command),
+    sections: [
+      ...[...grouped, ["Commands", others] as const].map(([title, names]) =>
+        [title, names.map((sub) => below.get(sub)!)] as const
+      ),
+      ["Arguments", positional],
+      ...underHeadings(name.slice(program.length + 1), named),
+      ["Global options", globalOptions]
+    ]
+  }
+}
+
+/** The help text that the arguments ask for, or null if the command should run. */
+export const asked = (
+  root: Descriptor,
+  program: string,
+  args: ReadonlyArray<string>,
+  ink: Ink,
+  columns: number,
+  groups: Groups = {}
+): string | null => {
+  const page = pageFor(root, program, args, groups)
+  return page && render(page, ink, columns)
 }
 
 export interface OptionForm {

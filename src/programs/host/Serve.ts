@@ -5,7 +5,7 @@
 import { Command, type Options } from "@effect/cli"
 import { Console, Effect, Layer, Option } from "effect"
 import * as Networks from "../../layers/network/sockets/Networks.ts"
-import * as LanNode from "../../layers/node/LanNode.ts"
+import type * as LanNode from "../../layers/node/LanNode.ts"
 import * as ProcessMetrics from "../../layers/node/ProcessMetrics.ts"
 import * as ServerStart from "../../layers/node/ServerStart.ts"
 import type { Storage } from "../../layers/node/StorageAddress.ts"
@@ -71,7 +71,9 @@ const onStorage = Effect.fnUntraced(
 
 const amongPeers = Effect.fnUntraced(
   function*(given: Given, site: WebRtcOptions.Site | null, node: LanNode.Options, setup: Commentary.Setup) {
-    const server = LanNode.serverLayer(
+    // A server with a storage loads none of the peers' transports and elections.
+    const { serverLayer } = yield* Effect.promise(() => import("../../layers/node/LanNode.ts"))
+    const server = serverLayer(
       yield* WebRtcOptions.applied(site, {
         rehearse: yield* Timeouts.warmsUp,
         timeouts: yield* Timeouts.fromEnvironment,

@@ -8,6 +8,7 @@ import * as ServerFile from "../../layers/host/backend/ServerFile.ts"
 import { hooksProblem, StartError } from "../../layers/node/StartChecks.ts"
 import { defineServer, type ServerHooks } from "../../services/backend/ServerHooks.ts"
 import * as OptionChecks from "../cli/OptionChecks.ts"
+import * as Embedded from "../rules/Embedded.ts"
 import * as HookOrigins from "./HookOrigins.ts"
 import * as Uncaught from "./Uncaught.ts"
 
@@ -63,7 +64,9 @@ export const server = OptionChecks.optional(
 )
 
 const read = async (file: string): Promise<ServerHooks> => {
-  if (!existsSync(file)) throw new Error(`There is no file ${file}. Check the path given with --server.`)
+  if (file !== Embedded.serverFile() && !existsSync(file)) {
+    throw new Error(`There is no file ${file}. Check the path given with --server.`)
+  }
   // `play` runs from cached code, which cannot import a user's module itself.
   const { importOwn } = await import("../rules/OwnGame.ts")
   return HookOrigins.track(async () => {
@@ -79,11 +82,12 @@ const read = async (file: string): Promise<ServerHooks> => {
 }
 
 /**
- * The services of the server file. A `gateway` handles no effects, so it needs no file for them. `tabs` is a node that
+ * The services of the server file that is `given`, or else of the one in the game's built file. A `gateway` handles no effects, so it needs no file for them. `tabs` is a node that
  * links to browser tabs.
  */
 export const layerOf = Effect.fnUntraced(
-  function*(file: Option.Option<string>, game: AnyGame, role: "host" | "gateway" | "tabs" = "host") {
+  function*(given: Option.Option<string>, game: AnyGame, role: "host" | "gateway" | "tabs" = "host") {
+    const file = Option.orElse(given, () => Option.fromNullable(Embedded.serverFile()))
     if (role === "tabs" && (Option.isSome(file) || game.Effect !== undefined)) {
       const detail =
         "A game with a server file or with effects cannot link to browser tabs, because any tab can host it."

@@ -9,7 +9,9 @@ import type { Role } from "../../tools/vite/Constants.ts"
 import * as ProjectVite from "../../tools/vite/ProjectVite.ts"
 import { compiledMark, type NodeModule, write } from "../../tools/vite/Rules.ts"
 import * as ChildNode from "../cli/ChildNode.ts"
+import * as CompileCache from "./CompileCache.ts"
 import type { Answer } from "./compiler.ts"
+import * as Embedded from "./Embedded.ts"
 import * as RulesModules from "./RulesModules.ts"
 import { hashOf, textOf } from "./Stamp.ts"
 
@@ -23,13 +25,13 @@ export interface Compiled {
 
 const compiler = fileURLToPath(new URL("./compiler.cjs", import.meta.url))
 
-const compile = async (file: string, role: Role): Promise<NodeModule> => {
+const compile = async (file: string, role: Role): Promise<CompileCache.Compilation> => {
   // Standard output may be a command's result, so whatever the config prints goes to standard error.
   const child = spawn(process.execPath, ChildNode.argsOf(compiler, file, role), { stdio: ["ignore", 2, 2, "ipc"] })
   let answer = { message: "Vite has exited." } as Answer
   child.on("message", (received: Answer) => answer = received)
   await once(child, "close")
-  if ("module" in answer) return answer.module
+  if ("module" in answer) return answer
   const message = `Cannot compile ${basename(file)}. ${stripVTControlCharacters(answer.message)}`
   throw Object.assign(new Error(message), { code: answer.code })
 }
@@ -46,12 +48,14 @@ const removeOldest = (directory: string): void => {
   }
 }
 
+const directoryOf = (project: string, file: string, role: Role): string =>
+  join(project, "node_modules", ".hostless", hashOf([file, role]))
+
 /** A reload overwrites the process's module, by which `RulesModules` notices it. */
 const modules = new Map<string, string>()
 
 /** The path depends on the content, since processes with different environments may share the project. */
-const store = (project: string, file: string, role: Role, compiled: NodeModule): string => {
-  const directory = join(project, "node_modules", ".hostless", hashOf([file, role]))
+const store = (directory: string, compiled: NodeModule): string => {
   const module = modules.get(directory) ?? join(directory, hashOf([compiled.code, compiled.map]), "game.mjs")
   modules.set(directory, module)
   removeOldest(directory)
@@ -59,17 +63,20 @@ const store = (project: string, file: string, role: Role, compiled: NodeModule):
   return module
 }
 
-/** `file` is an absolute path. It is compiled every time, because a config and its plugins can read anything. */
+/** `file` is an absolute path. */
 export const of = async (file: string, role: Role = "rules"): Promise<Compiled> => {
   const itself = { module: file, directories: [dirname(file)] }
+  const built = role === "rules" ? Embedded.open(file) : null
+  if (built !== null) return { ...itself, module: built }
   const project = ProjectVite.find(file)
   if (project.vite === null || !/\.[cm]?[jt]sx?$/.test(file) || textOf(file)?.startsWith(compiledMark)) return itself
   if (!project.hasConfig && await RulesModules.isPlain(file)) return itself
   try {
-    const compiled = await compile(file, role)
+    const place = { project: project.directory, directory: directoryOf(project.directory, file, role) }
+    const { module: compiled } = await CompileCache.through(place, () => compile(file, role))
     const files = compiled.sources.filter((one) => !one.includes("node_modules"))
     return {
-      module: store(project.directory, file, role, compiled),
+      module: store(place.directory, compiled),
       sources: files.filter((one) => /\.[cm]?[jt]sx?$/.test(one)),
       directories: [...new Set([dirname(file), project.directory, ...files.map(dirname)])]
     }

@@ -5,6 +5,7 @@ import { createRequire, isBuiltin } from "node:module"
 import { basename, dirname, join, sep } from "node:path"
 import { fileURLToPath, pathToFileURL } from "node:url"
 import { hashesIn, hashOfSource } from "../../tools/vite/SourceHashes.ts"
+import * as Embedded from "./Embedded.ts"
 import { lexer } from "./Imports.ts"
 import { hashOf, textOf } from "./Stamp.ts"
 
@@ -60,7 +61,7 @@ const importsOf = async (file: string, bytes: string): Promise<ReadonlyArray<str
 
 /** `module` is the file that Node imports, which may be a compiled one. */
 export const fingerprintOf = async (module: string): Promise<string> => {
-  const entry = realpathSync(module)
+  const entry = Embedded.textAt(module) === undefined ? realpathSync(module) : module
   const files = new Set([entry])
   const packages = new Set<string>()
   const hashes = [] as Array<string>

@@ -7,6 +7,7 @@ import module from "node:module"
 import * as games from "../../entries/games.ts"
 import * as effect from "../../games/RulesEffect.ts"
 import { ownFile } from "../cli/ChildNode.ts"
+import * as Embedded from "./Embedded.ts"
 
 const minorOf = (version: string): string => version.replace(/^(\d+\.\d+).*/, "$1")
 
@@ -22,6 +23,7 @@ const hasOtherEffect = (file: string): boolean => {
 
 let isProvided = false
 
+/** Call it once the game's file has been compiled or opened. */
 export const provide = (file: string): void => {
   if (isProvided) return
   isProvided = true
@@ -29,7 +31,7 @@ export const provide = (file: string): void => {
   Reflect.set(globalThis, Symbol.for("hostless.libraries"), libraries)
   const data = Object.fromEntries(Object.entries(libraries).map(([name, all]) => [name, Object.keys(all)]))
   const hooks = ownFile("resolve.js")
-  const { initialize, resolve } = module.createRequire(hooks)(hooks)
-  initialize(data)
-  module.registerHooks({ resolve })
+  const { initialize, load, resolve } = module.createRequire(hooks)(hooks)
+  initialize(data, Embedded.modules)
+  module.registerHooks({ resolve, ...Embedded.modules.size > 0 && { load } })
 }

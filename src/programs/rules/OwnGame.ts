@@ -101,8 +101,8 @@ export const read = async (
     throw new Error(`${file} is larger than ${megabytesMax} MB, the limit for a game's module.`)
   }
   const path = resolve(file)
-  Libraries.provide(path)
   const compiled = await Compiled.of(path)
+  Libraries.provide(path)
   // Errors then name the lines of the source.
   if (compiled.module !== path) process.setSourceMapsEnabled(true)
   const module = await import(pathToFileURL(compiled.module).href + (again === 0 ? "" : `?again=${again}`))

@@ -8,11 +8,13 @@ import type { AnyGame } from "../../games/Game.ts"
 import * as RulesFiles from "../../layers/http/assets/RulesFiles.ts"
 import * as ProjectEffect from "../../tools/vite/ProjectEffect.ts"
 import { compiledMark } from "../../tools/vite/Rules.ts"
+import * as Embedded from "./Embedded.ts"
 import { lexer } from "./Imports.ts"
 
 interface Found {
   readonly text: string
-  readonly modifiedMs: number
+  /** Undefined for a module of a built file. */
+  readonly modifiedMs: number | undefined
   /** Static imports in source order. `target` is a real path, or the name of a library. */
   readonly imports: ReadonlyArray<{ readonly start: number; readonly end: number; readonly target: string }>
 }
@@ -21,8 +23,9 @@ interface Found {
 const read = async (file: string): Promise<Found> => {
   if (!/\.m?js$/.test(file)) throw new Error(`${basename(file)} is not a JavaScript module.`)
   const importsIn = await lexer()
-  const { mtimeMs: modifiedMs } = await stat(file)
-  const text = (await readFile(file, "utf8")).replace(/^\/\/# sourceMappingURL=.*/m, "")
+  const embedded = Embedded.textAt(file)
+  const modifiedMs = embedded === undefined ? (await stat(file)).mtimeMs : undefined
+  const text = (embedded ?? await readFile(file, "utf8")).replace(/^\/\/# sourceMappingURL=.*/m, "")
   // The compiler has replaced `import.meta.url` with a path, which players should not see.
   if (text.startsWith(compiledMark) && text.includes("\"file:///")) throw new Error("The rules use import.meta.url.")
   const statics = importsIn(text, basename(file)).filter(({ type }) => type !== "dynamic")
@@ -40,7 +43,7 @@ const read = async (file: string): Promise<Found> => {
 /** All modules by real path, starting with the game's own. */
 const collect = async (file: string): Promise<ReadonlyMap<string, Found>> => {
   const found = new Map<string, Found>()
-  const paths = new Set([await realpath(file)])
+  const paths = new Set([Embedded.textAt(file) === undefined ? await realpath(file) : file])
   for (const path of paths) {
     const module = await read(path)
     found.set(path, module)
@@ -123,7 +126,7 @@ export const digestOf = async (
   const hash = createHash("sha256")
   const paths = new Set([file, join(project, "package.json")])
   for (const path of paths) {
-    const text = await readFile(path, "utf8").catch(() => "")
+    const text = Embedded.textAt(path) ?? await readFile(path, "utf8").catch(() => "")
     // A source map names this machine's directories.
     hash.update(text.replace(/^\/\/# sourceMappingURL=.*/m, ""))
     for (const { specifier: name } of Option.getOrNull(Option.liftThrowable(importsIn)(text)) ?? []) {

@@ -1,8 +1,11 @@
 /** Reads and hashes the sources of rules. */
 import { createHash } from "node:crypto"
 import { readFileSync } from "node:fs"
+import * as Embedded from "./Embedded.ts"
 
 export const textOf = (file: string): string | null => {
+  const embedded = Embedded.textAt(file)
+  if (embedded !== undefined) return Buffer.from(embedded).toString("latin1")
   try {
     return readFileSync(file, "latin1")
   } catch {

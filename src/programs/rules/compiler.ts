@@ -3,12 +3,13 @@
  * file and its role.
  */
 import { existsSync } from "node:fs"
-import { join } from "node:path"
+import { dirname, join } from "node:path"
 import type { Role } from "../../tools/vite/Constants.ts"
 import * as ProjectVite from "../../tools/vite/ProjectVite.ts"
-import { forNode, type NodeModule } from "../../tools/vite/Rules.ts"
+import { forNode } from "../../tools/vite/Rules.ts"
+import type { Compilation } from "./CompileCache.ts"
 
-export type Answer = { readonly module: NodeModule } | { readonly code?: string | undefined; readonly message: string }
+export type Answer = Compilation | { readonly code?: string | undefined; readonly message: string }
 
 const [file, role] = process.argv.slice(2) as [string, Role]
 const project = ProjectVite.find(file)
@@ -24,5 +25,9 @@ ProjectVite.using(project, async (vite, config) => {
     console.error(`hostless: HOSTLESS_MODE is ${mode}, but there is no .env.${mode}.`)
   }
   const module = await forNode(vite, config, file, "local", role)
-  return { module: { ...module, sources: [...module.sources, ...configFileDependencies, env] } }
+  return {
+    module: { ...module, sources: [...module.sources, ...configFileDependencies, env] },
+    configFiles: configFileDependencies,
+    envDirectory: dirname(env)
+  }
 }).then(answer, (error: NodeJS.ErrnoException) => answer({ code: error.code, message: error.message ?? String(error) }))

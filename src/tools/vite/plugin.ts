@@ -2,9 +2,11 @@
 import { existsSync } from "node:fs"
 import type { IncomingMessage } from "node:http"
 import type { AddressInfo } from "node:net"
-import { resolve } from "node:path"
+import { resolve, sep } from "node:path"
 import * as Vite from "vite"
 import { loadEnv, normalizePath, type Plugin, type ResolvedConfig } from "vite"
+import * as BuiltServer from "./BuiltServer.ts"
+import type { Role } from "./Constants.ts"
 import type { DevNode } from "./DevCluster.ts"
 import { DevSession } from "./DevSession.ts"
 import { describeGames } from "./GameDescription.ts"
@@ -18,10 +20,10 @@ import * as Routes from "./Routes.ts"
 import * as Rules from "./Rules.ts"
 import * as RulesCheck from "./RulesCheck.ts"
 
-type Paths = Pick<HostlessOptions, "game" | "server" | "rulesOutput" | "serverOutput">
+type Paths = Pick<HostlessOptions, "game" | "server" | "output" | "rulesOutput" | "serverOutput">
 
 /**
- * What the plugin adds to a build: a check of the rules, `rulesOutput`, `serverOutput` and the list of hashed names. They are
+ * What the plugin adds to a build: a check of the rules, the files for servers and the list of hashed names. They are
  * compiled before the app, because another plugin's `buildStart` may delete the app's output.
  */
 const outputHooks = (
@@ -39,13 +41,22 @@ const outputHooks = (
         const config = configOf()
         if (config.command !== "build") return
         onLoaded(await RulesCheck.check(Vite, config, resolve(config.root, paths.game)))
-        const wanted = [["rules", paths.game, paths.rulesOutput], ["server", paths.server, paths.serverOutput]] as const
-        for (const [role, source, output] of wanted) {
-          if (!source || !output) continue
+        const compile = async (role: Role, source?: string, output?: string): Promise<Rules.NodeModule | null> => {
+          if (!source || !(output || paths.output)) return null
           const module = await Rules.forNode(Vite, config, resolve(config.root, source), "portable", role)
-          modules.set(resolve(config.root, output), module)
+          if (output) modules.set(resolve(config.root, output), module)
           for (const file of module.sources) this.addWatchFile(file)
+          return module
         }
+        const rules = await compile("rules", paths.game, paths.rulesOutput)
+        const server = await compile("server", paths.server, paths.serverOutput)
+        if (!paths.output || rules === null) return
+        const output = resolve(config.root, paths.output)
+        if (server !== null && output.startsWith(resolve(config.root, config.build.outDir) + sep)) {
+          throw new Error("hostless: output holds the server file, so it must be outside the app's public directory.")
+        }
+        const code = BuiltServer.format({ rules: rules.code, server: server?.code ?? null })
+        modules.set(output, { code, map: null, sources: [] })
       }
     },
     writeBundle: (options, bundle) => {
@@ -77,7 +88,13 @@ export interface HostlessOptions {
    */
   readonly bots?: number | undefined
   /**
-   * A file to which `vite build` writes the rules as JavaScript, for servers that have neither Vite nor the source.
+   * The file to which `vite build` writes the game's server, with its rules and its server file. Start it with `node` or
+   * `hostless serve`. It needs neither Vite nor the source.
+   * @example "dist-node/main.js"
+   */
+  readonly output?: string | undefined
+  /**
+   * A file to which `vite build` writes only the rules, as a module that your own program can import.
    * @example "dist-node/game.js"
    */
   readonly rulesOutput?: string | undefined

@@ -1,4 +1,4 @@
 import { hostless } from "hostless/vite"
 import { defineConfig } from "vite"
 
-export default defineConfig({ plugins: [hostless({ game: "./game.ts" })] })
+export default defineConfig({ plugins: [hostless({ game: "./game.ts", output: "dist-node/main.js" })] })

@@ -1,6 +1,5 @@
 /** The shapes of the game's data. Every type follows from them. */
-import { Schema } from "effect"
-import { type Draft, Wire } from "hostless/games"
+import { type Draft, Schema, Wire } from "hostless/games"
 
 /** Angles are integers, with this many to a full turn. */
 export const turn = 64

@@ -1,4 +1,4 @@
 import { hostless } from "hostless/vite"
 import { defineConfig } from "vite"
 
-export default defineConfig({ plugins: [hostless({ game: "./game.ts", bots: 3 })] })
+export default defineConfig({ plugins: [hostless({ game: "./game.ts", output: "dist-node/main.js", bots: 3 })] })

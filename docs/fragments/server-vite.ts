@@ -4,8 +4,7 @@ import { defineConfig } from "vite"
 export default defineConfig({
   plugins: [hostless({
     game: "./game.ts",
-    rulesOutput: "dist-node/game.js",
     server: "./server.ts",
-    serverOutput: "dist-node/server.js"
+    output: "dist-node/main.js"
   })]
 })

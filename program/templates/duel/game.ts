@@ -2,8 +2,7 @@
  * The rules: knock out your opponent, or have more health when time runs out. A quick attack interrupts a heavy one, a
  * block stops a quick one, and heavy attacks break a block. A block at the last moment parries.
  */
-import { Schema } from "effect"
-import { type Context, game } from "hostless/games"
+import { type Context, game, Schema } from "hostless/games"
 import { bot } from "./bot.ts"
 import { landing, resolve, separate } from "./combat.ts"
 import { act, idle, move, press, rules } from "./fighter.ts"

@@ -1,6 +1,5 @@
 /** The shapes of the game's data. Every type follows from them. */
-import { Schema } from "effect"
-import type { Draft } from "hostless/games"
+import { type Draft, Schema } from "hostless/games"
 
 /** The buttons that a player holds. */
 export const Input = Schema.Struct({

@@ -5,7 +5,6 @@ if (process.env.FLY_PRIVATE_IP && process.env.GAME_STORAGE?.startsWith("postgres
   process.env.GAME_ADVERTISE ||= process.env.FLY_PRIVATE_IP
 }
 
-const files = ["--game", "dist-node/game.js", "--app", "dist", "--server", "dist-node/server.js"]
-process.argv.splice(2, 0, "serve", ...files, "--share")
+process.argv.splice(2, 0, "serve", "dist-node/main.js", "--app", "dist", "--share")
 // The server runs in this process, so that it receives the platform's SIGTERM.
 await import("./node_modules/hostless/bin/hostless.js")

@@ -4,10 +4,9 @@ import { defineConfig } from "vite"
 export default defineConfig({
   plugins: [hostless({
     game: "./game.ts",
-    rulesOutput: "dist-node/game.js",
     server: "./server.ts",
-    serverOutput: "dist-node/server.js"
+    output: "dist-node/main.js"
   })],
-  // React, Zod and the client together are over Vite's default limit.
+  // Between tabs, React, Zod and the client together are over Vite's default limit.
   build: { chunkSizeWarningLimit: 900 }
 })

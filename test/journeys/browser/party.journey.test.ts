@@ -27,7 +27,7 @@ describe.skipIf(findChromium() === null || !hasPostgres)(
         complete(project, "npm", "run", "build")
       ])
       const lan = new Lan()
-      const files = Object.entries({ game: "dist-node/game.js", server: "dist-node/server.js", app: "dist" })
+      const files = Object.entries({ game: "dist-node/main.js", app: "dist" })
         .flatMap(([flag, path]) => [`--${flag}`, join(project, path)])
       const start = (name: string, address = lan.nextAddress()) => {
         const place = ["--name", name, "--ip", address, "--http-port", "8080", "--cluster", lan.cluster]

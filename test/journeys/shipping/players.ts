@@ -1,8 +1,9 @@
 /** The players of the shipping test: a crowd in one process, and one in Chromium. */
 import { strict as assert } from "node:assert"
-import { copyFileSync, symlinkSync, writeFileSync } from "node:fs"
+import { copyFileSync, readFileSync, symlinkSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { onTestFinished, vi } from "vitest"
+import * as BuiltServer from "../../../src/tools/vite/BuiltServer.ts"
 import { findChromium, launch } from "../browser/chromium.ts"
 import { enter, phoneSize } from "../browser/partyTemplate.ts"
 import type { Namespace } from "../nat/namespace.ts"
@@ -29,7 +30,8 @@ export const startCrowd = async (home: Namespace, first: Image) => {
     return JSON.parse(line).answer
   }
   const publish = ({ files }: Image) => {
-    copyFileSync(join(files, "dist-node/game.js"), join(directory, `${count}.mjs`))
+    const { rules } = BuiltServer.parse(readFileSync(join(files, "dist-node/main.js"), "utf8"))!
+    writeFileSync(join(directory, `${count}.mjs`), rules)
     return ask("publish", `./${count}.mjs`)
   }
   await publish(first)

@@ -1,6 +1,7 @@
 /** The page in a real browser, on a real gateway, over a game in memory. */
 import { fileURLToPath } from "node:url"
 import type { BrowserContextOptions, Page, Route } from "playwright-core"
+import { toString as drawCode } from "qrcode"
 import { assert, describe, it } from "vitest"
 import type { RoomId } from "../../../src/protocol/Ids.ts"
 import { isPackedView } from "../../../src/protocol/ViewBits.ts"
@@ -154,6 +155,31 @@ describe.skipIf(findChromium() === null)("the page", () => {
     await until(guest.page, ({ view }) => view !== null)
     await join(guest.page, "Ada")
     assert.strictEqual(await known(guest.page, ({ room }) => room), "garden")
+  })
+
+  it("shows a QR code of the link to the player's room", async () => {
+    const fixture = await serve({ rooms: ["main", "garden"], share: true, origin: "https://game.example" })
+    const { page } = await open(fixture.page)
+    // The page's content security policy does not let a script fetch the image again.
+    const images = await page.evaluateHandle(() => {
+      const blobs = new Map<string, Blob>()
+      const { createObjectURL } = URL
+      URL.createObjectURL = (blob: Blob) => {
+        const url = createObjectURL(blob)
+        blobs.set(url, blob)
+        return url
+      }
+      return blobs
+    })
+    await chooseRoom(page, "garden")
+    await join(page)
+    await page.getByRole("button", { name: "Invite" }).click()
+    const link = await page.getByLabel("Invitation link").inputValue()
+    assert.match(link, /^https:\/\/game\.example\/#.*hostless-room=garden/)
+    const expected = await drawCode(link, { type: "svg", margin: 2 })
+    const shown = () =>
+      page.locator(".invitation img").evaluate((code: HTMLImageElement, blobs) => blobs.get(code.src)?.text(), images)
+    await comes("the code of that link", async () => await shown() === expected)
   })
 
   it("is played by touch at the width of a phone", async () => {

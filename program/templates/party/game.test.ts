@@ -106,7 +106,7 @@ test("the game waits while everyone is away", () => {
 
 test("a late player gets a turn, and the match ends after the last one", () => {
   const room = drawing()
-  const dev = room.join("Dev", { id: "dev", data: { wins: 3 } })
+  const dev = room.join("Dev", { id: "dev", saved: { games: 5, wins: 3, points: 0 } })
   const drawers = new Set<number | null>()
   for (const seat of room.seats) room.addBot(seat)
   while (room.result === null) {

@@ -46,7 +46,7 @@ const sender = "0".repeat(64) as TokenHash
 
 const tokenHashOf = (seat: number): TokenHash => digest(String(seat)) as TokenHash
 
-type Account = { readonly id: string; readonly data?: unknown }
+type Account = { readonly id: string; readonly data?: unknown; readonly saved?: unknown }
 
 class LocalRoom {
   events: ReadonlyArray<unknown> = []
@@ -225,7 +225,7 @@ class LocalRoom {
   }
 
   join(name: string, account?: Account, options?: RoomOptions): number {
-    return this.seat(name, account, options, undefined)
+    return this.seat(name, account, options, account?.saved)
   }
 
   private seat(name: string, account: Account | undefined, options: RoomOptions | undefined, saved: unknown): number {

@@ -58,10 +58,10 @@ export interface TestRoom<G extends AnyGame> {
   ): MoveCalls<ActionOf<G>, { readonly view: ViewOf<G>; readonly privateView: NonNullable<G["PrivateView"]>["Type"] }>
   /** In milliseconds, or null if the timer is not running. Without a name, it is the time left in the turn. */
   timeLeft(timer?: G["~types"]["timer"], key?: string | number | null): number | null
-  /** Returns the player's seat. */
+  /** Returns the player's seat. `saved` replaces the account's saved data. */
   join(
     name: string,
-    account?: { readonly id: string; readonly data?: unknown },
+    account?: { readonly id: string; readonly data?: unknown; readonly saved?: G["~types"]["saved"] },
     options?: Partial<G["~types"]["playerOptions"]>
   ): number
   /** Marks a player as ready. The match starts once everybody is. */

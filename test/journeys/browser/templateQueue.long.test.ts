@@ -83,7 +83,7 @@ describe.skipIf(findChromium() === null)("remembered players in the templates (s
       await press(page, "Ready")
     }
     for (const [name, { page }] of Object.entries({ tv, phone: phones[1] })) {
-      await page.getByText("Most wins: 1. Ada (1)").waitFor({ timeout: 30_000 })
+      await page.getByText("Most wins: 1. Ada (1)").waitFor()
       await picture(page, `party-${name}`)
     }
     assert.deepEqual([tv, ...phones].flatMap(({ errors }) => errors), [])

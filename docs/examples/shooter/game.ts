@@ -34,7 +34,7 @@ export default game({
   },
   predict: (view, seat, inputs) => seat in view ? { ...view, [seat]: walk(view[seat]!, inputs.at(-1)) } : view,
 
-  rewind: { ms: 300, of: pointsOf },
+  rewind: { ms: 500, of: pointsOf },
   moves: {
     fire: move(Schema.Tuple(Schema.Finite, Schema.Finite), (state, [x, y], ctx) => {
       for (const [seat, [atX, atY]] of Object.entries(ctx.seen(ctx.seat))) {

@@ -13,6 +13,7 @@ export const memoryDatabase = () => {
   const database = new DatabaseSync(":memory:")
   database.exec(schema)
   const faults = { isDown: false, isStuck: false, spareBytes: Infinity }
+  const counts = { rows: 0 }
   const run = (statements: ReadonlyArray<Statement>) =>
     Effect.suspend(() =>
       faults.isStuck
@@ -24,13 +25,13 @@ export const memoryDatabase = () => {
         )
     )
   const services = Layer.succeed(ReplayDatabase, {
-    read: (statement) => run([statement]),
+    read: (statement) => Effect.tap(run([statement]), (rows) => void (counts.rows += rows.length)),
     write: run,
     scrub: Effect.void,
     spareBytes: Effect.sync(() => faults.spareBytes)
   })
   const count = (table: string) => Number(database.prepare(`SELECT count(*) AS n FROM hostless_${table}`).get()!["n"])
-  return { services, faults, count, database }
+  return { services, faults, count, counts, database }
 }
 
 /** Each note is a secret of its seat. Everybody sees how many there are. */

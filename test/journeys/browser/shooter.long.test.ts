@@ -2,11 +2,10 @@
 import assert from "node:assert/strict"
 import { copyFileSync, readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
-import { describe, onTestFinished, test } from "vitest"
-import { eventually, Run } from "../process/nodes.ts"
+import { describe, test } from "vitest"
 import { browsing } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
-import { crash, edit, installTemplate } from "./templateProject.ts"
+import { edit, installTemplate, serveProject } from "./templateProject.ts"
 
 const example = (name: string): URL => new URL(`../../../docs/examples/shooter/${name}`, import.meta.url)
 
@@ -29,17 +28,7 @@ describe.skipIf(findChromium() === null)("the shooter (skipped without Chromium)
       Object.assign(window, { room, network: simulateNetwork(room), watch: () => connect({ game, replay: room.result.replay }) })
       room.onFrame(({ points }) => Object.assign(window, { drawn: points }))`
     )
-    const vite = new Run(["--host", "127.0.0.1", "--port", "0"], {}, [
-      "setsid",
-      "npm",
-      "run",
-      "dev",
-      "--prefix",
-      project,
-      "--"
-    ])
-    onTestFinished(() => crash(vite))
-    const address = await eventually("Vite's address", async () => /http:\S+/.exec(vite.stdout)?.[0] ?? null)
+    const address = await serveProject(project)
     const ada = await open(address)
     await ada.page.waitForFunction("window.drawn")
     const bo = await open(address)

@@ -38,13 +38,15 @@ export const crash = async (victim: Run): Promise<void> => {
   await victim.ended
 }
 
-/** Runs `npm run dev` in a new project, and returns the page's address. */
-export const startDevServer = async (template: string): Promise<string> => {
-  const launcher = ["setsid", "npm", "run", "dev", "--prefix", await installTemplate(template), "--"] as const
+/** Runs `npm run dev` in a project, and returns the page's address. */
+export const serveProject = (project: string): Promise<string> => {
+  const launcher = ["setsid", "npm", "run", "dev", "--prefix", project, "--"] as const
   const vite = new Run(["--host", "127.0.0.1", "--port", "0"], {}, launcher)
   onTestFinished(() => crash(vite))
   return eventually("Vite's address", async () => /http:\S+/.exec(vite.stdout)?.[0] ?? null)
 }
+
+export const startDevServer = async (template: string): Promise<string> => serveProject(await installTemplate(template))
 
 /** Makes the rules of the `tick` template a committed game, in which every input moves the players. */
 export const makeCommitted = (project: string): void =>

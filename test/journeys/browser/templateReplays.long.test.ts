@@ -52,6 +52,8 @@ describe.skipIf(findChromium() === null)("replays in the templates (skipped with
       await watch(page, 0)
       await page.waitForFunction(`document.querySelectorAll(".hand .card").length === ${dealt[at]!.length}`)
       assert.deepEqual(await handOf(page), dealt[at])
+      const { width, x } = (await page.locator(".hand .card").last().boundingBox())!
+      assert.ok(x + width <= page.viewportSize()!.width, "the hand fits the screen")
       await picture(page, `cards-${name}`)
       await press(page, "Play")
       await page.locator(".hand .card").nth(dealt[at]!.length + 1).waitFor()

@@ -29,6 +29,8 @@ export interface PlayersService {
   readonly update: (account: string, change: (saved: unknown) => unknown, key?: string) => Call<PlayerData>
   /** `reader` is the account whose entry is marked. */
   readonly leaderboard: (name: string, options: LeaderboardOptions, reader?: string) => Call<Leaderboard>
+  /** The guests who have signed in to this account. `erase` deletes them with it. */
+  readonly guestsOf: (account: string) => Call<ReadonlyArray<string>>
   readonly erase: (account: string) => Call<void>
   /** One page of a backup, with a line for each player. */
   readonly backUp: (

@@ -163,6 +163,20 @@ export const stories = {
       )
     }, alone),
 
+  "erases the rooms of a guest with the account that the guest has signed in to": () =>
+    staged(Solo, async ({ open, player, query, running, world }) => {
+      const pages = [await open("Ada", { room: "ada" }), await open("Bo", { room: "bo" })]
+      for (const page of pages) page.close()
+      await player("Ada", "ada")
+      await world.sleep(1_000)
+      const erased = await running.backend().erase("ada")
+      expect(erased.rooms.map(({ id }) => id)).toEqual(["ada"])
+      expect((await running.backend().erase("ada", { dryRun: true })).rooms).toEqual([])
+      expect(await reasonOf(running.backend().read("ada"))).toBe("not-found")
+      expect(await running.backend().read("bo")).toMatchObject({ id: "bo" })
+      expect(query("SELECT 1 FROM hostless_players")).toHaveLength(1)
+    }, alone),
+
   "sends no client another's saved data or id, stores no secret, and takes no id for a secret": () =>
     staged(Doubles, async ({ board, browserOf, open, player, playing, query, search, win }) => {
       await player("Ada")

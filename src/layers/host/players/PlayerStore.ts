@@ -159,6 +159,13 @@ class Store {
     })
   }
 
+  guestsOf(account: string): Attempt<ReadonlyArray<string>> {
+    return this.rowOf(account).pipe(
+      Effect.flatMap((row) => row === undefined ? Effect.succeed([]) : this.tables.bySuccessor(row.player)),
+      Effect.map((guests) => guests.map((guest) => guest.account))
+    )
+  }
+
   erase(account: string): Attempt<void> {
     return Effect.flatMap(this.rowOf(account), (row) => row === undefined ? Effect.void : this.tables.erase(row.player))
   }
@@ -331,6 +338,7 @@ export const make = (tables: PlayerTables, game: AnyGame, guests: GuestOptions |
     read: served(store.read),
     update: served(store.update),
     leaderboard: served(store.leaderboard),
+    guestsOf: served(store.guestsOf),
     erase: served(store.erase),
     backUp: served(store.backUp),
     restore: served(store.restore)

@@ -1,4 +1,4 @@
-/** Erases an account: finds the rooms in which it has had a seat, and deletes them or has them forget it. */
+/** Erases an account and its former guests: finds the rooms in which they have had a seat, and deletes them or has them forget. */
 import { Clock, Effect, identity } from "effect"
 import { listingOf } from "../../../core/host/sequencer/Sleep.ts"
 import { isShared } from "../../../core/room/BackendRecord.ts"
@@ -81,27 +81,41 @@ const forget = (backend: Backend, account: string, room: RoomId): Call<unknown> 
       ? Effect.void
       : new RoomsError({ reason, detail: `Room "${idOfRoom(room)}" still has the account. ${detail}` }))
 
+const roomsOf = Effect.fnUntraced(function*(backend: Backend, account: string) {
+  const listed = yield* collect(backend.port, { pastAccount: account, after: null, limit: Infinity })
+  const examined = yield* Effect.forEach(listed.rooms, (entry) => examine(backend, account, entry), { concurrency })
+  return examined.flatMap((found) => found === null ? [] : { account, found })
+})
+
+/** Deletes the histories, replays and failure reports that have the account, and returns their rooms. */
+const purgePast = Effect.fnUntraced(function*(backend: Backend, account: string, isDryRun: boolean) {
+  return [
+    ...yield* backend.port.purgeHistory(account, isDryRun),
+    ...yield* deleteReplays(backend, { _tag: "erase", account, isDryRun }),
+    ...(yield* backend.port.failures({ account, deletes: !isDryRun })).map(({ room }) => room)
+  ]
+})
+
 export const erase = (
   backend: Backend,
   { account, dryRun = false, force = false }: RequestOf<"erase">
 ): Call<Erasure> =>
   Effect.gen(function*() {
-    const { port } = backend
-    const listed = yield* collect(port, { pastAccount: account, after: null, limit: Infinity })
-    const examined = yield* Effect.forEach(listed.rooms, (entry) => examine(backend, account, entry), { concurrency })
-    const found = examined.filter((one) => one !== null)
-    const kept = found.filter(({ isKept }) => isKept)
+    const { players, port } = backend
+    const ids = [account, ...yield* players?.guestsOf(account) ?? Effect.succeed([])]
+    const seats = (yield* Effect.forEach(ids, (id) => roomsOf(backend, id))).flat()
+    const found = [...new Map(seats.map((one) => [one.found.room, one.found])).values()]
+    const kept = seats.filter((one) => one.found.isKept)
     if (!dryRun) {
       const blocked = found.filter(({ needsForce }) => needsForce.length > 0)
       if (blocked.length > 0 && !force) return yield* refusalOf(blocked)
-      yield* Effect.forEach(kept, ({ room }) => forget(backend, account, room), { concurrency, discard: true })
+      yield* Effect.forEach(kept, (one) => forget(backend, one.account, one.found.room), { concurrency, discard: true })
       const deleted = found.filter(({ isKept }) => !isKept)
       yield* Effect.forEach(deleted, ({ room }) => purge(backend, room), { concurrency, discard: true })
-      yield* backend.players?.erase(account) ?? Effect.void
     }
-    const past = new Set(yield* port.purgeHistory(account, dryRun))
-    for (const room of yield* deleteReplays(backend, { _tag: "erase", account, isDryRun: dryRun })) past.add(room)
-    for (const { room } of yield* port.failures({ account, deletes: !dryRun })) past.add(room)
+    const past = new Set((yield* Effect.forEach(ids, (id) => purgePast(backend, id, dryRun))).flat())
+    // This comes last, so that a call that has failed still finds the guests when it is repeated.
+    if (!dryRun) yield* players?.erase(account) ?? Effect.void
     for (const { room } of found) past.delete(room)
     const ended = Array.from(past, (room): Candidate => ({ room, status: "ended", needsForce: [] }))
     return {

@@ -80,6 +80,10 @@ export class PlayerTables {
     return Effect.map(this.select(sql`player = ${player} AND cluster = ${this.cluster}`), ([row]) => row)
   }
 
+  bySuccessor(player: string): Stored<ReadonlyArray<PlayerRow>> {
+    return this.select(sql`successor = ${player}`)
+  }
+
   /** Read the rows first. A key that is recorded after this call has then changed a revision. */
   hasKey(players: ReadonlyArray<string>, key: string): Stored<boolean> {
     return Effect.map(

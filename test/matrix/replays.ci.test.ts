@@ -1,6 +1,6 @@
 /** A replay shows each player what they saw live, to nobody else, and within its limits. */
 import assert from "node:assert/strict"
-import { describe, it } from "vitest"
+import { describe, it, vi } from "vitest"
 import type { Endpoint, GameRoom, ReplayRoom } from "../../src/browser/client/index.ts"
 import { listReplaysIn } from "../../src/browser/client/listReplays.ts"
 // The client loads this on demand, which would take real time.
@@ -265,6 +265,22 @@ it("pause, seek, step and speed move through many chunks, and points are smoothe
     await world.sleep(500)
     assert.ok(past.playback.positionMs < 2_500, "it begins again")
     assert.throws(() => past.setSpeed(0), /speed must be above 0/)
+    assert.throws(() => past.setSpeed("2" as never), /but is the string "2"/)
+    await assert.rejects(past.seek("1500" as never), /but got the string "1500"/)
+  }))
+
+it("track gets no view before the first match, and one that throws stops nothing", () =>
+  recorded(notes(), async (running, world) => {
+    const logged = vi.spyOn(console, "error").mockImplementation(() => {})
+    const track = ({ count }: { count: number }) => ({ notes: [count === 1 ? assert.fail("a bug in track") : count] })
+    const pages = [await running.visit("Ada", { track }), await running.join("Bo")] as [Page, Page]
+    assert.deepEqual(pages[0].frame().points, {})
+    await startMatch(world, ...pages)
+    assert.equal(logged.mock.calls.length, 0)
+    for (const text of ["one", "two"]) await pages[0].moves.note(text)
+    await world.sleep(1_000)
+    assert.deepEqual([pages[0].view, logged.mock.calls.length], [{ count: 2 }, 1])
+    logged.mockRestore()
   }))
 
 it("a watcher continues through a restart of the server", () =>

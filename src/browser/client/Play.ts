@@ -27,7 +27,7 @@ const drawsWithinMs = 1_000
 /** How the moving objects of a game are interpolated and predicted. */
 // oxlint-disable-next-line typescript/no-explicit-any -- most games have no private view
 export interface Motion<View, PrivateView = any> {
-  /** Returns the positions of the moving objects, by name. Name each player's object by its seat number. */
+  /** Returns the positions of the moving objects, by name. Name each player's object by its seat number. It never gets a null view. */
   readonly track?: ((view: View) => Points) | undefined
   /**
    * Like `track`, for the objects in the player's private view. The game's `predictPrivate` predicts the player's own

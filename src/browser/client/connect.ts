@@ -18,12 +18,13 @@ import { notSaved } from "./saved/MatchIndex.ts"
 import type { Token } from "./SignIn.ts"
 import { withFaultNotice } from "./tab/SiteFolder.ts"
 import type { StorageLike } from "./TabStore.ts"
+import { guarded } from "./Tracking.ts"
 import type { Transport } from "./Transport.ts"
 import type { WebOptions } from "./WebTransport.ts"
 
 /** The options of `connect`. Only `game` is required. */
 export interface ConnectOptions<G extends AnyGame = AnyGame>
-  extends JoinOptions<G>, WebOptions, Motion<ViewOf<G>, NonNullable<PrivateViewOf<G>>>
+  extends JoinOptions<G>, WebOptions, Motion<NonNullable<ViewOf<G>>, NonNullable<PrivateViewOf<G>>>
 {
   /** The game's definition, the same one that the nodes run. */
   readonly game: G
@@ -348,10 +349,13 @@ export const reach = async <A>(
 
 /** Connects with this clock, and through the tab's own node if there is one. */
 export const connectIn = async <G extends AnyGame>(
-  options: ConnectOptions<G>,
+  given: ConnectOptions<G>,
   tab: Opening.Tab | null,
   clock: Clock
 ): Promise<Room<G>> => {
+  const options: ConnectOptions<G> = typeof given.track === "function"
+    ? { ...given, track: guarded(given.track) }
+    : given
   if (options.replay !== undefined) {
     return await (await import("./replay/PlayedRoom.ts")).openReplay(options as ConnectOptions, clock) as Room as Room<
       G

@@ -16,6 +16,8 @@ export interface PastMatch {
   /** Null if the room closed before the match had a result. */
   readonly result: MatchEnd | null
   readonly durationMs: number
+  /** The game's version at the match's end. Another version can play it only with `replays.convert`. */
+  readonly version: number
   /** In milliseconds since 1970. */
   readonly endedAtMs: number
   readonly expiresAtMs: number
@@ -61,8 +63,17 @@ export const listReplaysIn = async (options: ListReplaysOptions, clock: Clock): 
         ...last && { after: { id: last.id, endedAtMs: last.endedAtMs } }
       })
       for (const info of replays) {
-        const { endedAtMs, expiresAtMs, id, ownSeat, players, result } = info
-        found.push({ id, seat: ownSeat!, players, result, durationMs: durationMsOf(info), endedAtMs, expiresAtMs })
+        const { endedAtMs, expiresAtMs, id, ownSeat, players, result, version } = info
+        found.push({
+          id,
+          seat: ownSeat!,
+          players,
+          result,
+          durationMs: durationMsOf(info),
+          version,
+          endedAtMs,
+          expiresAtMs
+        })
       }
       isFull = replays.length === replaysPerPage
     }

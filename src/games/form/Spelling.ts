@@ -9,7 +9,8 @@ export const likely = (given: unknown, known: Iterable<string>): string => {
   const name = String(given)
   const scored = [...known].map((one) => ({
     one,
-    edits: lettersOf(one) === lettersOf(name) ? 0.5 : distance(name.toLowerCase(), one.toLowerCase())
+    // Names with the same letters come first, and the closest among them.
+    edits: distance(name.toLowerCase(), one.toLowerCase()) / (lettersOf(one) === lettersOf(name) ? 100 : 1)
   }))
   const [best] = scored.filter(({ edits, one }) => edits <= Math.max(1, one.length / 3)).sort((a, b) =>
     a.edits - b.edits

@@ -48,7 +48,7 @@ export const options = {
   controlPort: OptionChecks.optional(
     OptionChecks.integer("control-port", 0, NodeOptions.portMax),
     "PORT",
-    "the port for other servers; 0 picks any free port (default: 43234 with PostgreSQL or TCP, otherwise 50010; any free port if that is taken)"
+    "the port for other servers, which the embedded storage has no use for; 0 picks any free port (default: 43234 with PostgreSQL or TCP, otherwise 50010; any free port if that is taken)"
   ),
   clientPort: OptionChecks.optional(
     OptionChecks.integer("client-port", 0, NodeOptions.portMax),

@@ -10,6 +10,7 @@ const nothing = () => {}
 it.each([
   [{ playerView: nothing }, `unknown member "playerView". Use "privateView".`],
   [{ tickrate: 5 }, `unknown member "tickrate". Did you mean "tickRate"?`],
+  [{ replay: {} }, `unknown member "replay". Did you mean "replays"?`],
   [{ onJoin: nothing }, `Did you mean "join"?`],
   [{ players: { minimum: 2 } }, `players has no member "minimum".`],
   [{ players: { min: 2 }, lobby: { move: {} } }, `lobby has no member "move". Did you mean "moves"?`],

@@ -12,8 +12,8 @@ import { offerReplays } from "./replay.ts"
 import { speaker } from "./sounds.ts"
 
 /** These points move smoothly between ticks, and glide to their new place after a correction. */
-const motion: Motion<View | null> = {
-  track: (view) => Object.fromEntries(Object.entries(view?.fighters ?? {}).map(([seat, { x, y }]) => [seat, [x, y]])),
+const motion: Motion<View> = {
+  track: (view) => Object.fromEntries(Object.entries(view.fighters).map(([seat, { x, y }]) => [seat, [x, y]])),
   snapBeyond: 150
 }
 

@@ -5,7 +5,7 @@ import type { View } from "../schemas.ts"
 import { byId, type Duel } from "./hud.ts"
 
 interface Page {
-  readonly motion: Motion<View | null>
+  readonly motion: Motion<View>
   /** Draws this room, for as long as it is the one to show. */
   readonly present: (room: Duel) => void
   readonly showError: (error: ClientError) => void

@@ -23,6 +23,9 @@ import { durationMsOf, isReplayId, type ReplayServer, withServer } from "./Repla
 type State = RoomState & ContextState<AnyGame> & { readonly playback: Playback }
 
 const speedMax = 64
+
+/** A form control's `value` is a string, and must not look like a number in a message. */
+const quoted = (value: unknown): string => typeof value === "string" ? `the string "${value}"` : String(value)
 const noRooms: RoomState["rooms"] = []
 const noModeration: RoomState["moderation"] = { isModerator: false, isLocked: false }
 
@@ -230,7 +233,7 @@ const roomOf = (presenter: Presenter, game: AnyGame): ReplayRoom => {
     projector.change(controls)
   }
   const seek = async (positionMs: number): Promise<void> => {
-    if (!Number.isFinite(positionMs)) invalid(`seek() takes milliseconds from the start, but got ${positionMs}.`)
+    if (!Number.isFinite(positionMs)) invalid(`seek() takes a number of milliseconds, but got ${quoted(positionMs)}.`)
     // Several frames may have the first tick. The margin covers the rounding of a tick to milliseconds.
     await projector.seek(positionMs <= 0 ? { seq: 0 } : { tick: presenter.tickAt(positionMs + 1e-6) })
   }
@@ -257,8 +260,8 @@ const roomOf = (presenter: Presenter, game: AnyGame): ReplayRoom => {
       control({ isPaused: false })
     },
     setSpeed: (speed) => {
-      if (!(speed > 0 && speed <= speedMax)) {
-        invalid(`The speed must be above 0 and at most ${speedMax}, but is ${speed}.`)
+      if (!(Number.isFinite(speed) && speed > 0 && speed <= speedMax)) {
+        invalid(`The speed must be above 0 and at most ${speedMax}, but is ${quoted(speed)}.`)
       }
       control({ speed })
     }
@@ -272,7 +275,9 @@ const roomOf = (presenter: Presenter, game: AnyGame): ReplayRoom => {
 /** Resolves at the first frame, from which the replay then plays. */
 export const openReplay = async (options: ConnectOptions, clock: Clock): Promise<ReplayRoom> => {
   const { replay: id, seat } = options
-  if (!isReplayId(id)) return invalid("replay must be the id of a replay, which has 32 letters and digits.")
+  if (!isReplayId(id)) {
+    return invalid("replay must be the id of a replay, which has 32 hexadecimal digits in lower case.")
+  }
   if (seat != null && !(Number.isSafeInteger(seat) && seat >= 1)) invalid("seat must be the number of a seat, or null.")
   return withServer(options, clock, async (server) => {
     const first = await server.ask({ _tag: "chunk", id, ...seat !== undefined && { seat: seat as SeatId | null } })

@@ -151,7 +151,7 @@ export const decode = (given: RecordedGame, file: Uint8Array): Replay | NoReplay
     const versions = versionsOf(parts.map((part) => part.header.version))
     return new NoReplay(`was saved by ${versions} of ${game.name}, but this is version ${game.version}`)
   }
-  const misfit = header === null ? "is not a replay, or its header is damaged" : Records.misfitOf(game, header)
+  const misfit = header === null ? "is not a peer's replay, or its header is damaged" : Records.misfitOf(game, header)
   if (misfit !== null) return new NoReplay(misfit)
   if (writer === null) return new NoReplay(`was saved by rules from define(). ${formerRulesAdvice(game.version)}`)
   const { ending, records } = Records.read(game, bytes)

@@ -85,7 +85,10 @@ const inTodaysForm = (game: AnyGame, frames: ReadonlyArray<SentFrame>, version: 
       version,
       reason: loggable(String(converted.thrown))
     }),
-    refused("refused", `This replay was recorded by version ${version} of the game, and cannot be converted.`)
+    refused(
+      "refused",
+      `This replay was recorded by version ${version} of the game, and cannot be converted. The server's log says why.`
+    )
   )
 }
 

@@ -40,8 +40,8 @@ const kept = Effect.fnUntraced(function*(directory: string) {
   const logs = yield* AsideRetention.list(join(expandHome(directory), "raft"))
   if (recordings.length + logs.length > 0) return { recordings, logs }
   const detail =
-    `No matches are stored in ${directory}. The first appears 10 s after starting "hostless play" or "serve --private --election bully" `
-    + "with this --data-dir. Committed games record none. For a server with a storage, omit --data-dir."
+    `No matches are stored in ${directory} by a peer. To reach a server with a storage, omit --data-dir. A peer's first match appears 10 s after starting "hostless play" or "serve --private --election bully" `
+    + "with this --data-dir. Committed games record none."
   return yield* new Files.ReplayError({ detail })
 })
 

@@ -13,7 +13,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "the dry run",
-    edits: [edit("layers/http/rooms/Erasing.ts", "if (!dryRun)", "if (true)")],
+    edits: [edit("layers/http/rooms/Erasing.ts", "if (!dryRun) {", "if (true) {")],
     scenario: erasing,
     caughtBy: /^dry run/
   },

@@ -50,6 +50,7 @@ const over = (states: ReadonlyArray<Room.RoomState>, own: Partial<RoomPortServic
     },
     purge: (room) => Effect.as(Effect.sync(() => purged.push(room)), { existed: true }),
     recent: () => Effect.succeed(null),
+    operate: () => Effect.succeed({ _tag: "replays", answer: { _tag: "deleted", rooms: [] } } as never),
     failures: () => Effect.succeed([]),
     purgeHistory: (_, isDryRun) => Effect.as(Effect.sync(() => isDryRun || purged.push("history")), []),
     erasure: { goneWithinMs: 5_000, outOfReach: [] },

@@ -1,10 +1,10 @@
 /** The games of the replay stories, and a database for them that works in virtual time. */
 import { Effect, Layer } from "effect"
 import { DatabaseSync } from "node:sqlite"
+import type { Statement } from "../../src/core/storage/Sql.ts"
 import { game, move, Schema } from "../../src/entries/games.ts"
 import { schema } from "../../src/layers/storage/replays/ReplayTables.ts"
 import { ClusterStorageError } from "../../src/services/cluster/ClusterStorage.ts"
-import type { Statement } from "../../src/services/storage/PlayerDatabase.ts"
 import { ReplayDatabase } from "../../src/services/storage/ReplayDatabase.ts"
 
 export const dayMs = 86_400_000

@@ -1,16 +1,7 @@
 /** Runs the SQL for the players' tables, which is the same in SQLite and PostgreSQL. The tables are created at the first use. */
 import { Context, type Effect } from "effect"
+import type { SqlRows, Statement } from "../../core/storage/Sql.ts"
 import type { ClusterStorageError } from "../cluster/ClusterStorage.ts"
-
-export type SqlValue = string | number | Uint8Array | null
-
-/** The text of a statement, with a value between every two parts. */
-export interface Statement {
-  readonly parts: ReadonlyArray<string>
-  readonly values: ReadonlyArray<SqlValue>
-}
-
-export type SqlRows = ReadonlyArray<Readonly<Record<string, unknown>>>
 
 /** The most values that one transaction may have. */
 export const valuesMax = 1_200

@@ -3,8 +3,8 @@
  * table can hold up the journal.
  */
 import { Context, type Effect } from "effect"
+import type { SqlRows, Statement } from "../../core/storage/Sql.ts"
 import type { ClusterStorageError } from "../cluster/ClusterStorage.ts"
-import type { SqlRows, Statement } from "./PlayerDatabase.ts"
 
 export interface ReplayDatabaseService {
   readonly read: (statement: Statement) => Effect.Effect<SqlRows, ClusterStorageError>

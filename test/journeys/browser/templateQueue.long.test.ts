@@ -1,35 +1,16 @@
-/** Guests, the queue and leaderboards in the templates' dev servers. `TEST_PICTURES` names a folder for screenshots. */
+/** Guests, the queue and leaderboards in the templates' dev servers. */
 import { strict as assert } from "node:assert"
 import { writeFileSync } from "node:fs"
 import { join } from "node:path"
-import type { Page } from "playwright-core"
-import { describe, onTestFinished, test } from "vitest"
-import { eventually, node, Run } from "../process/nodes.ts"
+import { describe, test } from "vitest"
 import { browsing } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 import { enter, phoneSize, tvSize } from "./partyTemplate.ts"
+import { picture } from "./picture.ts"
 import { press } from "./tabs.ts"
-import { edit, installTemplate } from "./templateProject.ts"
+import { edit, installTemplate, serveProject } from "./templateProject.ts"
 
 const phone = { viewport: phoneSize, hasTouch: true, isMobile: true }
-
-const serve = (project: string): Promise<string> => {
-  const vite = new Run(["--host", "127.0.0.1", "--port", "0"], {}, [
-    node,
-    join(project, "node_modules/.bin/vite"),
-    project
-  ])
-  onTestFinished(() => vite.signal("SIGTERM"))
-  return eventually("Vite's address", async () => /http:\S+/.exec(vite.stdout)?.[0] ?? null)
-}
-
-const picture = async (page: Page, name: string): Promise<void> => {
-  const folder = process.env["TEST_PICTURES"]
-  for (const colorScheme of folder === undefined ? [] : ["light", "dark"] as const) {
-    await page.emulateMedia({ colorScheme })
-    await page.screenshot({ path: join(folder!, `${name}-${colorScheme}.png`), fullPage: true })
-  }
-}
 
 describe.skipIf(findChromium() === null)("remembered players in the templates (skipped without Chromium)", () => {
   const { open } = browsing({ webgl: false })
@@ -44,7 +25,7 @@ describe.skipIf(findChromium() === null)("remembered players in the templates (s
     )
     const routes = "routes: { \"PUT /echo\": async (request) => new Response(await request.text()) }"
     writeFileSync(join(project, "server.ts"), `export default { guests: true, ${routes} }`)
-    const url = await serve(project)
+    const url = await serveProject(project)
     const [ada, bo] = [await open(url, { viewport: tvSize }), await open(url, phone)]
     for (const [name, { page }] of Object.entries({ Ada: ada, Bo: bo })) {
       page.setDefaultTimeout(30_000)
@@ -72,7 +53,7 @@ describe.skipIf(findChromium() === null)("remembered players in the templates (s
       "    phase: (state, ctx) => {",
       "    phase: (state, ctx) => {\nif (ctx.players.length > 0) return ctx.end({ winner: 1 })"
     )
-    const url = await serve(project)
+    const url = await serveProject(project)
     const tv = await open(url, { viewport: tvSize })
     tv.page.setDefaultTimeout(30_000)
     await press(tv.page, "Start a game on this TV")

@@ -1,10 +1,9 @@
 /** Reads leaderboards. No query reads more than a few thousand entries of an index, even with a million players. */
 import { Effect } from "effect"
+import { sql, type Statement } from "../../../core/storage/Sql.ts"
 import type { Leaderboard, LeaderboardEntry } from "../../../protocol/Leaderboard.ts"
 import type { ClusterStorageError } from "../../../services/cluster/ClusterStorage.ts"
-import type { Statement } from "../../../services/storage/PlayerDatabase.ts"
 import type { PlayerTables } from "./PlayerTables.ts"
-import { sql } from "./Sql.ts"
 
 /** A place in a leaderboard. Players with the same score are ordered by their ids. */
 export interface Cursor {

@@ -4,14 +4,9 @@
  */
 import { Effect } from "effect"
 import { digest } from "../../../core/room/SeatTokens.ts"
+import { joined, sql, type SqlRows, type Statement } from "../../../core/storage/Sql.ts"
 import type { ClusterStorageError } from "../../../services/cluster/ClusterStorage.ts"
-import {
-  type PlayerDatabaseService,
-  type SqlRows,
-  type Statement,
-  valuesMax
-} from "../../../services/storage/PlayerDatabase.ts"
-import { joined, sql } from "./Sql.ts"
+import { type PlayerDatabaseService, valuesMax } from "../../../services/storage/PlayerDatabase.ts"
 
 type Stored<A> = Effect.Effect<A, ClusterStorageError>
 

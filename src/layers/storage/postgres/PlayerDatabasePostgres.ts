@@ -1,7 +1,8 @@
 /** `PlayerDatabase` in PostgreSQL. It has connections of its own, so that a leaderboard never delays a journal. */
 import { Effect, Logger, LogLevel, type Scope } from "effect"
+import type { SqlValue, Statement } from "../../../core/storage/Sql.ts"
 import type { ClusterStorageError } from "../../../services/cluster/ClusterStorage.ts"
-import type { PlayerDatabaseService, SqlValue, Statement } from "../../../services/storage/PlayerDatabase.ts"
+import type { PlayerDatabaseService } from "../../../services/storage/PlayerDatabase.ts"
 import * as PostgresDatabase from "./PostgresDatabase.ts"
 import { base64, type BoundStatements, withValues } from "./PostgresValues.ts"
 

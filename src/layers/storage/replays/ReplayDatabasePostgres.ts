@@ -1,9 +1,8 @@
 /** A `ReplayDatabase` in the cluster's PostgreSQL database. It connects when it is first used. */
 import { Effect, Layer, Logger, LogLevel } from "effect"
+import { sql, type SqlRows } from "../../../core/storage/Sql.ts"
 import { ClusterStorageError } from "../../../services/cluster/ClusterStorage.ts"
-import type { SqlRows } from "../../../services/storage/PlayerDatabase.ts"
 import { ReplayDatabase, type ReplayDatabaseService } from "../../../services/storage/ReplayDatabase.ts"
-import { sql } from "../players/Sql.ts"
 import { bound } from "../postgres/PlayerDatabasePostgres.ts"
 import * as PostgresDatabase from "../postgres/PostgresDatabase.ts"
 import { revokeDefaultGrants } from "../postgres/PostgresGrants.ts"

@@ -4,11 +4,10 @@ import { existsSync } from "node:fs"
 import { statfs } from "node:fs/promises"
 import { dirname } from "node:path"
 import { Worker } from "node:worker_threads"
+import { sql, type SqlRows, type Statement } from "../../../core/storage/Sql.ts"
 import { ClusterStorageError } from "../../../services/cluster/ClusterStorage.ts"
-import type { SqlRows, Statement } from "../../../services/storage/PlayerDatabase.ts"
 import { ReplayDatabase, type ReplayDatabaseService } from "../../../services/storage/ReplayDatabase.ts"
 import * as Lane from "../Lane.ts"
-import { sql } from "../players/Sql.ts"
 import { schema } from "./ReplayTables.ts"
 
 /** The free space that replays leave to the rooms. */

@@ -7,14 +7,13 @@
 import { Array as Arr, Effect } from "effect"
 import type { Credentials } from "../../../core/storage/replays/ReplayReading.ts"
 import type { Piece, ReplayPlayer, ReplayWrite } from "../../../core/storage/replays/ReplayRecorder.ts"
+import { joined, type Piece as Part, sql, type SqlRows, type Statement } from "../../../core/storage/Sql.ts"
 import { encodeBody } from "../../../protocol/Frame.ts"
 import type { RoomId, SeatId } from "../../../protocol/Ids.ts"
 import { replaysPerPage } from "../../../protocol/Limits.ts"
 import { formats } from "../../../protocol/StoredFormat.ts"
 import type { ClusterStorageError } from "../../../services/cluster/ClusterStorage.ts"
-import type { SqlRows, Statement } from "../../../services/storage/PlayerDatabase.ts"
 import type { ReplayDatabaseService } from "../../../services/storage/ReplayDatabase.ts"
-import { joined, type Piece as Part, sql } from "../players/Sql.ts"
 
 export const tableNames = ["hostless_replays", "hostless_replay_pieces", "hostless_replay_players"]
 

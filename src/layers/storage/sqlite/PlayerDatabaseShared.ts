@@ -3,9 +3,10 @@ import { Effect, Layer } from "effect"
 import { mkdirSync } from "node:fs"
 import { dirname } from "node:path"
 import type { DatabaseSync } from "node:sqlite"
+import type { SqlRows, Statement } from "../../../core/storage/Sql.ts"
 import { ClusterStorageError } from "../../../services/cluster/ClusterStorage.ts"
-import { PlayerDatabase, type SqlRows, type Statement } from "../../../services/storage/PlayerDatabase.ts"
-import { createPlayerTables } from "../players/Sql.ts"
+import { PlayerDatabase } from "../../../services/storage/PlayerDatabase.ts"
+import { createPlayerTables } from "../players/PlayerSchema.ts"
 
 const lockedWithinMs = 2_000
 

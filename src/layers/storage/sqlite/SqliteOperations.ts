@@ -1,9 +1,9 @@
 /** The requests that the embedded storage's thread answers. Each write is one synced transaction. */
 import * as JournalRules from "../../../core/cluster/JournalRules.ts"
+import type { SqlRows, Statement } from "../../../core/storage/Sql.ts"
 import type { RoomId } from "../../../protocol/Ids.ts"
 import type { DueQuery, NamesQuery, Search } from "../../../protocol/Registry.ts"
-import type { SqlRows, Statement } from "../../../services/storage/PlayerDatabase.ts"
-import { createPlayerTables } from "../players/Sql.ts"
+import { createPlayerTables } from "../players/PlayerSchema.ts"
 import type { StoredListing } from "../StoredForms.ts"
 import { SqliteFile } from "./SqliteFile.ts"
 import { type Row, schema, SqliteTables } from "./SqliteTables.ts"

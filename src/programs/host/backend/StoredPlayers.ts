@@ -1,11 +1,11 @@
 /** The players' part of `backup`, `restore` and `rehearse`. */
 import { Chunk, Console, Effect, Option, Stream } from "effect"
 import { existsSync } from "node:fs"
+import { sql } from "../../../core/storage/Sql.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import { problemOf, rowIn } from "../../../layers/host/players/PlayerRows.ts"
 import { expandHome } from "../../../layers/network/identity/UserPath.ts"
 import { type PlayerRow, PlayerTables } from "../../../layers/storage/players/PlayerTables.ts"
-import { sql } from "../../../layers/storage/players/Sql.ts"
 import * as PlayerDatabasePostgres from "../../../layers/storage/postgres/PlayerDatabasePostgres.ts"
 import * as ClusterStorageSqlite from "../../../layers/storage/sqlite/ClusterStorageSqlite.ts"
 import { copyOf } from "../../../layers/storage/sqlite/SqliteCopy.ts"

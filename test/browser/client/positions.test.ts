@@ -1,7 +1,7 @@
 import { assert, it } from "vitest"
 import { lastingMax, StoredPositions } from "../../../src/browser/client/StoredPositions.ts"
 import { TabStore } from "../../../src/browser/client/TabStore.ts"
-import { lostTicks, playedOf } from "../../../src/core/client/session/Positions.ts"
+import { forkedTicks, lostTicks, playedOf } from "../../../src/core/client/session/Positions.ts"
 import type { RoomId } from "../../../src/protocol/Ids.ts"
 import type { StoredPosition } from "../../../src/protocol/StoredPosition.ts"
 import { reignOf } from "../../core/logs.ts"
@@ -35,6 +35,14 @@ it("an unrelated room is a loss only at the same address, and before the old one
   assert.deepEqual([lost("here", 0), lost("there", 0), lost("here", 1_000)], [50, null, null])
   assert.isNull(lost("here", 0, at(65, [2, 61])), "a successor continues the numbering")
   assert.equal(lost("there", 1_000, at(70, [1, 1], [2, 41])), 10)
+})
+
+it("a room restored under the same reign has lost the play after its backup", () => {
+  const marks = (...firsts: ReadonlyArray<number>) =>
+    ({ seed: 7, marks: firsts.map((first) => [1, first, first - 1, first - 1] as const) }) as never
+  assert.equal(forkedTicks(at(18, [2, 1]), marks(1), marks(12)), 7)
+  assert.isNull(forkedTicks(at(11, [2, 1]), marks(1), marks(12)), "the backup has all of it")
+  assert.isNull(forkedTicks(at(18, [2, 12]), marks(12), marks(12)), "the client has seen the restored room")
 })
 
 it("only the latest rooms stay in localStorage", () => {

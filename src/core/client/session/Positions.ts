@@ -52,5 +52,11 @@ export const forkedTicks = (seen: Played, known: ReignMarks, now: ReignMarks): n
       other === reign && seq <= seen.seq && (known.seed !== now.seed || (its !== nonce && its * nonce > 0))
     )
   )
-  return forked === undefined ? null : Math.max(0, seen.clock - forked[2])
+  // A room that was restored from a backup begins a reign in the middle of that play, perhaps under the same name.
+  const restored = now.marks.find(([reign, seq]) =>
+    known.marks.some(([other]) => other === reign) && seq > seen.lineage[0]!.seq && seq <= seen.seq &&
+    seen.lineage.every((entry) => entry.seq !== seq)
+  )
+  const first = forked ?? restored
+  return first === undefined ? null : Math.max(0, seen.clock - first[2])
 }

@@ -9,6 +9,7 @@ import { renewed } from "../../../core/room/Renewal.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import { roomsMax } from "../../../protocol/Event.ts"
 import type { RoomId, Seq } from "../../../protocol/Ids.ts"
+import { idOfRoom } from "../../../protocol/Unlisted.ts"
 import { PlacementError } from "../../../services/cluster/RoomPlacement.ts"
 import * as UndoNotices from "../../host/backend/UndoNotices.ts"
 import { versionOf } from "../Ring.ts"
@@ -74,7 +75,7 @@ const failuresOf = ({ game, measure, nowMs }: RunnerContext) => {
       if (all.get(room)?.reason !== reason) {
         measure("unmigrated", 1)
         const remedy = "Deploy the rules that saved it, or a new version that migrates it. " +
-          `To discard the match, send DELETE /api/rooms/${room} to a gateway.`
+          `To discard the match, run "hostless rooms delete ${idOfRoom(room)}".`
         const message = isMigration ? "migration failed" : "cannot load a stored room"
         yield* Effect.annotateLogs(Effect.logError(message), { room, reason, remedy })
       }

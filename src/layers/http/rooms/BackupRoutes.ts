@@ -131,8 +131,8 @@ const checkRestore = (backend: Backend, request: RequestOf<"check-restore">): Ca
     const used = request.continues ? null : yield* firstUsed(backend)
     return used === null ? {} : yield* refuse(
       "conflict",
-      `These servers already have rooms, such as "${idOfRoom(used)}". Restore into an empty installation. ` +
-        "To finish a restore that was interrupted, add --continue."
+      `These servers already have rooms, such as "${idOfRoom(used)}". Restore into an empty installation, ` +
+        "on a port that players do not use yet. To finish a restore that was interrupted, add --continue."
     )
   })
 

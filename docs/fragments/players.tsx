@@ -10,7 +10,7 @@ declare const button: HTMLButtonElement
 const { rating, saved } = await loadPlayer({ game })
 
 const top = await loadLeaderboard({ game, board: "wins", limit: 10 })
-const more = await loadLeaderboard({ game, board: "wins", after: top.next })
+const more = top.next && await loadLeaderboard({ game, board: "wins", after: top.next })
 const near = await loadLeaderboard({ game, board: "wins", aroundMe: true })
 
 export const Ranking = () => {

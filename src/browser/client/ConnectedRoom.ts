@@ -643,7 +643,12 @@ export class ConnectedRoom implements Room {
         client.play.idles
       )
       const context = contextOf(before, this.shown, confirmed.seat, this.game, client.clock, this.replayTicket)
-      const state = { ...confirmed, ...predicted, ...context }
+      const state = {
+        ...confirmed,
+        ...predicted,
+        ...context,
+        ...context && this.seating.superseded && { search: null }
+      }
       this.state = state
       if (!isClosed && this.isRequested && this.seating.hasArrived) this.arrival?.(null)
       if (Object.entries(state).some(([name, value]) => value !== before?.[name as keyof RoomState])) {

@@ -43,6 +43,7 @@ export class Finder {
 
   private async choose(given: JoinOptions, role: Role, resumes: boolean): Promise<void> {
     const { code, create, party, quickMatch, room } = given
+    if (typeof party === "string") invalid("party must be true. To join a party, give its code as code.")
     const unlisted = given.unlisted || party
     const { seating, seating: { seats } } = this
     if ([room !== undefined, code !== undefined, quickMatch, unlisted].filter(Boolean).length > 1) {

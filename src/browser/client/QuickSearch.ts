@@ -144,7 +144,9 @@ export class QuickSearch {
     const { find, go } = this.requests
     const running = {}
     this.running = running
-    const token = this.seating.newToken()
+    // Without accounts, a queue knows a player only by the token, and admits only those whom it has paired.
+    const isQueued = given === null && this.client.play.shown?.view.context?.queue !== undefined
+    const token = (isQueued ? this.seating.wanted.token : null) ?? this.seating.newToken()
     try {
       for (let known = first;; known = null) {
         const room = known ?? await find({ _tag: "quick", options: this.options, token, except })

@@ -1,4 +1,5 @@
 /** Runs a definition's rules on an envelope, for each call that a room makes. */
+import { isAnotherState } from "../../core/data/AnotherState.ts"
 import { reasonOf } from "../../core/data/Refusal.ts"
 import { isContainer } from "../../core/data/StateHash.ts"
 import { type Command, noCommands } from "../../core/room/Commands.ts"
@@ -51,17 +52,6 @@ const checkReturned = (call: Call, rule: string, returned: unknown): void => {
   checkSynchronous(rule, returned)
   if (returned !== "INVALID_MOVE" || !call.isDated) return
   throw new TypeError(`${rule} returned boardgame.io's INVALID_MOVE. Use ctx.refuse("the reason") instead.`)
-}
-
-/** Whether a rule has returned something like its state that is no part of it. An arrow function may return any part. */
-const isAnotherState = (returned: unknown, state: object): boolean => {
-  if (!isContainer(returned) || !Object.keys(state).every((key) => key in returned)) return false
-  const parts = new Set<object>([state])
-  for (const part of parts) {
-    if (part === returned) return false
-    for (const inner of Object.values(part)) if (isContainer(inner)) parts.add(inner)
-  }
-  return true
 }
 
 const unchanged = (state: Envelope, refusal: string | null = null): Transition => (

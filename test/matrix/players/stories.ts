@@ -177,6 +177,42 @@ export const stories = {
       expect(query("SELECT 1 FROM hostless_players")).toHaveLength(1)
     }, alone),
 
+  "pairs a party and two others on a server without accounts": () =>
+    staged(Doubles, async ({ open, playing, search }) => {
+      const ada = await open("Ada", { party: true })
+      const bo = await open("Bo", { code: codeOf(ada) })
+      for (const page of [ada, bo]) page.setReady()
+      const pages = [ada, bo, await search("Cy"), await search("Di")]
+      await playing(pages, 8_000)
+      expect([teamOf(ada) === teamOf(bo), ada.rated]).toEqual([true, false])
+    }, { ...alone, hooks: { onMatchEnd: () => {} } }),
+
+  "erases a player without force once their party's room is empty": () =>
+    staged(Doubles, async ({ open, playing, query, running, search, win }) => {
+      const ada = await open("Ada", { party: true, token: "ada" })
+      const bo = await open("Bo", { code: codeOf(ada) })
+      for (const page of [ada, bo]) page.setReady()
+      await playing([ada, bo, await search("Cy"), await search("Di")])
+      await win(ada)
+      expect((await running.backend().erase("ada")).rooms).toHaveLength(2)
+      expect(query("SELECT 1 FROM hostless_players WHERE account = 'ada'")).toEqual([])
+    }, alone),
+
+  "names the cause when settle returns new data, or when stored data no longer fits": () =>
+    staged(doublesWith({ settle: (saved: object) => ({ ...saved, games: 1 }) }), async (stage) => {
+      await stage.win((await stage.match(...four))[0]!)
+      expect(stage.logs.join()).toMatch(/returned new data, which is ignored/)
+      await stage.redeploy(Doubles)
+      await stage.world.sleep(5_000)
+      expect((await stage.player("Ada")).saved.games).toBe(1)
+      await stage.redeploy(doublesWith({
+        Saved: Schema.Struct({ wins: Schema.Int, coins: Schema.Int }),
+        savedDefaults: { wins: 0, coins: 0 }
+      }))
+      await expect(stage.player("Ada")).rejects.toThrow(/cannot read your saved data/)
+      expect(stage.logs.join()).toMatch(/sign-in failed.*savedMigrations/)
+    }, alone),
+
   "sends no client another's saved data or id, stores no secret, and takes no id for a secret": () =>
     staged(Doubles, async ({ board, browserOf, open, player, playing, query, search, win }) => {
       await player("Ada")

@@ -2,7 +2,9 @@
 import type { SeatId } from "../../../protocol/Ids.ts"
 import type { MatchResult } from "../../../protocol/Outbox.ts"
 import type { PlayerRecord, Skill, Stakes } from "../../../protocol/Players.ts"
+import { isAnotherState } from "../../data/AnotherState.ts"
 import { groupsOf } from "../../data/Groups.ts"
+import { isEqual } from "../../data/StateHash.ts"
 import { winnersOf } from "../../room/MatchEnds.ts"
 import type { PlayerRules } from "../../room/Rules.ts"
 import { checkedSaved, firstSkill, ratingOf, savedOf } from "../../room/SavedData.ts"
@@ -31,7 +33,11 @@ export const hasProgress = ({ saved, skill }: Progress): boolean => saved !== un
 /** Runs a function that changes a copy of the saved data in place. */
 export const changed = (rules: PlayerRules, progress: Progress, change: (saved: unknown) => unknown): Progress => {
   const saved = savedOf(rules, progress.saved)
-  if (change(saved) instanceof Promise) throw new TypeError("A function that changes saved data must not be async.")
+  const returned = change(saved)
+  if (returned instanceof Promise) throw new TypeError("A function that changes saved data must not be async.")
+  if (isAnotherState(returned, saved as object) && isEqual(saved, savedOf(rules, progress.saved))) {
+    throw new TypeError("A function that changes saved data returned new data, which is ignored. Change it in place.")
+  }
   return { ...progress, saved: { format: rules.migrations.length, value: checkedSaved(rules, saved) } }
 }
 

@@ -35,6 +35,7 @@ export const make = Effect.fnUntraced(
     const clock = yield* Effect.clock
     const now = (): number => clock.unsafeCurrentTimeMillis()
     const report = yield* HookErrors.reporter("failed", Effect.logError("onAuth failed"))
+    const reportPlayers = yield* HookErrors.reporter("failed", Effect.logError("sign-in failed"))
     const limiter = new LogLimiter()
     /** When a client's access expires or, if it has none, when its connection is closed. */
     const deadlines = new Map<ClientSession, number>()
@@ -90,7 +91,10 @@ export const make = Effect.fnUntraced(
 
     const deny = (session: ClientSession, message: SignIn, error: AuthError | Obstacle): Effect.Effect<void> => {
       if (!deadlines.has(session)) return Effect.void
-      if (error._tag === "Obstacle") return Effect.sync(() => defer(session, message, error.detail))
+      if (error._tag === "Obstacle") {
+        defer(session, message, error.detail)
+        return error.problem === undefined ? Effect.void : reportPlayers("load", error.problem)
+      }
       const { isTemporary, why } = groundsIn(error) ?? {}
       const { reason } = error
       const detail = error.detail.slice(0, reasonLengthMax)

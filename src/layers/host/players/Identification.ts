@@ -5,11 +5,12 @@ import type { Source } from "../../../core/network/admission/Source.ts"
 import { isGuest } from "../../../core/room/SeatTokens.ts"
 import { type AccountsService, AuthError, type AuthRequest } from "../../../services/clients/Accounts.ts"
 import { Guests, Players } from "../../../services/clients/Players.ts"
+import type { RoomsError } from "../../../services/clients/RoomsError.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import * as HookErrors from "../backend/HookErrors.ts"
 
-/** A failure whose cause the client may read. */
-export class Obstacle extends Data.TaggedError("Obstacle")<{ readonly detail: string }> {}
+/** A failure whose `detail` the client may read. `problem` is for the log. */
+export class Obstacle extends Data.TaggedError("Obstacle")<{ readonly detail: string; readonly problem?: string }> {}
 
 export interface Credentials extends AuthRequest {
   /** The secret of the browser's guest. It comes with a token too, so that the guest's data can follow. */
@@ -19,6 +20,16 @@ export interface Credentials extends AuthRequest {
 const answerWithinMs = 10_000
 
 const failed = (detail: string): AuthError => new AuthError({ reason: "failed", detail })
+
+const obstacleOf = ({ detail, reason }: RoomsError): Obstacle =>
+  reason === "limit"
+    ? new Obstacle({ detail })
+    : reason === "unavailable"
+    ? new Obstacle({ detail: "The server cannot reach its players' data now. Try again.", problem: detail })
+    : new Obstacle({
+      detail: "This version of the game cannot read your saved data. It has been kept.",
+      problem: `Check Saved, savedMigrations, mergeSaved and leaderboards. ${detail}`
+    })
 
 /** A client without the field `guest` sends its secret as such a token. */
 const secretIn = (token: string | null): string | undefined => /^guest:([0-9a-f]{32})$/.exec(token ?? "")?.[1]
@@ -46,10 +57,7 @@ export const make = Effect.fnUntraced(function*({ authenticate }: AccountsServic
 
   return (credentials: Credentials, source: Source): Effect.Effect<Verified | string, AuthError | Obstacle> =>
     identify(credentials, source).pipe(
-      Effect.catchTag(
-        "RoomsError",
-        ({ detail, reason }) => Effect.fail(reason === "limit" ? new Obstacle({ detail }) : failed(detail))
-      ),
+      Effect.catchTag("RoomsError", (error) => Effect.fail(obstacleOf(error))),
       Effect.timeoutFail({ duration: answerWithinMs, onTimeout: () => failed("onAuth did not finish within 10 s") })
     )
 })

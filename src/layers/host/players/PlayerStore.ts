@@ -150,7 +150,10 @@ class Store {
       }
       const cursor = after === null ? null : cursorIn(after)
       if (after !== null && (cursor === null || around !== undefined)) {
-        return yield* invalid("after", "after must be the next of a page, and cannot be used with around.")
+        return yield* invalid(
+          "after",
+          "after must be the next of a page, and cannot be used for the page around a player."
+        )
       }
       const board = new Board(this.tables, name)
       const player = reader === undefined ? undefined : (yield* this.rowOf(reader))?.player

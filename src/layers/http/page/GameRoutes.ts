@@ -38,7 +38,7 @@ const make = Effect.fnUntraced(function*(socket: PageSocket) {
     const source = socket.visitor(Option.getOrElse(request.remoteAddress, () => ""), request.headers)
     const found = yield* Effect.catchIf(
       identify({ token, room: null }, source),
-      (error) => error._tag === "Obstacle" || error.reason === "refused",
+      (error) => error._tag === "Obstacle" ? error.problem === undefined : error.reason === "refused",
       () => Effect.succeed(null)
     )
     if (typeof found === "string") return yield* Effect.fail(new Error(found))

@@ -4,6 +4,7 @@ import { listingOf } from "../../../core/host/sequencer/Sleep.ts"
 import { isShared } from "../../../core/room/BackendRecord.ts"
 import { pendingIn } from "../../../core/room/Outbox.ts"
 import { phaseOf } from "../../../core/room/Phase.ts"
+import { isWaitingRoom } from "../../../core/room/queue/Lineups.ts"
 import { accountsMax } from "../../../protocol/BackendRecord.ts"
 import type { RoomId } from "../../../protocol/Ids.ts"
 import { accountsOf, statusOf } from "../../../protocol/Listing.ts"
@@ -49,7 +50,10 @@ const examine = (backend: Backend, account: string, { room, ...listed }: PortEnt
       const listing = listingOf(game, state)
       if (!accountsOf(listing).includes(account)) return Effect.succeed(null)
       const status = statusOf(listing, isAwake)
-      const hasOthers = isShared(state, account)
+      // A party's room is left behind when the queue moves its players to their match.
+      const isLeftBehind = isWaitingRoom(game, state) && state.match?.round === 0 &&
+        state.seats.every(({ awaySince }) => awaySince !== null)
+      const hasOthers = !isLeftBehind && isShared(state, account)
       const mayRunRules = version <= game.version && phaseOf(state).isOpen &&
         (state.suspended ?? state.stranded) === undefined
       const isKept = hasOthers && mayRunRules && game.has.onErase

@@ -39,7 +39,7 @@ const roomColumns: ReadonlyArray<Table.Column<RoomInfo>> = [
 const roomPageText = ({ next, rooms }: RoomPage): string =>
   [
     ...rooms.length === 0 ? ["No rooms found."] : Table.format(roomColumns, rooms, Ink.ofOutput()),
-    ...next === null ? [] : [`For the next roomPageText, add --after ${next}`]
+    ...next === null ? [] : [`For the next page, add --after ${next}`]
   ].join("\n")
 
 const discardedColumns: ReadonlyArray<Table.Column<Discarded>> = [
@@ -71,7 +71,7 @@ const recordingColumns: ReadonlyArray<Table.Column<RecordingList["recordings"][n
 const recordingsText = (list: RecordingList): string =>
   list.recordings.length === 0 ? "No recordings found." : [
     ...Table.format(recordingColumns, list.recordings, Ink.ofOutput()),
-    ...list.next === undefined ? [] : [`For the next roomPageText, add --after ${list.next}`],
+    ...list.next === undefined ? [] : [`For the next page, add --after ${list.next}`],
     "To save one, run: hostless rooms recording ID --key KEY --out bug.hostless-recording"
   ].join("\n")
 

@@ -92,8 +92,15 @@ const serverOf = ({ token, url }: Omit<Target, "json">, running: ReadonlyArray<s
   return { url: /^[a-z]+:\/\//i.test(page) ? page : `http://${page}`, token, retryForMs }
 }
 
+const earlierRelease = "The servers run an earlier release of hostless. Run the command with that release."
+
+/** The commands choose their own paths, so a server that refuses one lacks that call. */
 const failureOf = (error: unknown): RoomsFailure =>
-  error instanceof RoomsFailure ? error : new RoomsFailure({ reason: "invalid", detail: (error as Error).message })
+  !(error instanceof RoomsFailure)
+    ? new RoomsFailure({ reason: "invalid", detail: (error as Error).message })
+    : error.field === "path"
+    ? new RoomsFailure({ reason: "unsupported", detail: earlierRelease })
+    : error
 
 export type Ask = <Name extends CallName>(name: Name, request: RequestOf<Name>) => Promise<Answers[Name]>
 

@@ -2,7 +2,7 @@
 import { Layer } from "effect"
 import { strict as assert } from "node:assert"
 import * as ServerFile from "../../../../src/layers/host/backend/ServerFile.ts"
-import { limitsOf } from "../../../../src/layers/node/LanNode.ts"
+import { limitsOf } from "../../../../src/layers/node/NodeLimits.ts"
 import type { PerAddress } from "../../../../src/services/clients/AddressLimits.ts"
 import { ofServer } from "../../../../src/services/clients/Capacity.ts"
 import { failureOf, type Guests, withGuests } from "../../../matrix/guests.ts"

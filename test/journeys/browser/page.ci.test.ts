@@ -240,7 +240,11 @@ describe.skipIf(findChromium() === null)("the page", () => {
     }
     const own = page.getByRole("listitem").filter({ hasText: "2 rounds won" }).filter({ hasText: "3" })
     await own.waitFor()
-    await page.evaluate(() => {
+    await page.locator(".host-line .round-trip").waitFor()
+    await page.evaluate(async () => {
+      // A shift is reported with the next frame, so let the browser draw the joined player and the score first.
+      await new Promise(requestAnimationFrame)
+      await new Promise(requestAnimationFrame)
       Reflect.set(window, "shifts", 0)
       new PerformanceObserver((list) => {
         for (const entry of list.getEntries()) {

@@ -34,7 +34,7 @@ const stages: Readonly<Record<string, Stage>> = {
   "In the lobby": {},
   "In the lobby of their own code": { finds: "unlisted" },
   "On their turn": { match: "playing" },
-  "With an action pending": { match: "pending" },
+  "With a move pending": { match: "pending" },
   "After the end": { match: "over" }
 }
 

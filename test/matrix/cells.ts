@@ -83,7 +83,7 @@ export const cells = {
       assert.deepEqual([ada.match!.round, viewOf(ada).winner], [2, null])
     }),
 
-  actions: (way, base) =>
+  moves: (way, base) =>
     story(way, gameWith(base), null, async (running, world) => {
       const [ada, bo] = await both(running)
       const send = (notes: ReadonlyArray<number>) => notes.map((note) => reasonOf(ada.moves.note!(note)))

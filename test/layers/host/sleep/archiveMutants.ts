@@ -52,7 +52,7 @@ export const archiveMutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "excusing the stall of a server that copies indexed rooms",
     edits: [edit("layers/network/health/FailureDetectorBeats.ts", "!isStallExpected()", "true")],
-    scenario: { name: "a new server copies rooms in batches, and reports its progress" },
+    scenario: { name: "a copy that waits for a slow disk is not blamed on the network" },
     caughtBy: /^log/
   }
 ]

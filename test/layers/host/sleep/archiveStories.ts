@@ -67,6 +67,18 @@ export const indexed = {
     check("seats", (await servers.join("ann", { room: "room-7", spectate: true })).players.length, 2)
   }),
 
+  "a copy that waits for a slow disk is not blamed on the network": told(async (servers, world) => {
+    fill(servers.at(2).sleeping, 20, await servers.wallMs())
+    await servers.start(2)
+    await servers.join("bo", { room: "main" })
+    // The host sends nothing while one batch is written, which takes longer than a node may go without events.
+    servers.at(1).archive.syncMs = 3_000
+    await servers.start(1)
+    await world.sleep(30_000)
+    check("files", roomsAt(servers, 1), 20)
+    check("log", lines(servers, /network may|cannot copy/), 0)
+  }),
+
   "a host fetches rooms in batches": told(async (servers, world) => {
     await servers.start(2)
     await servers.visit("bo", "main", { move: 1 })

@@ -69,11 +69,12 @@ export class Diagram {
     this.cuts()
   }
 
-  /** Whether a text that contains this one is drawn in full below the names and the cuts. */
-  shows(quote: string): boolean {
-    return this.shapes.some((shape) =>
-      shape._tag === "text" && shape.y >= head + strip + 9 && shape.text.includes(quote)
+  /** The position of the topmost text that contains this one and is drawn in full below the names and the cuts. */
+  yOf(quote: string): number | null {
+    const found = this.shapes.flatMap((shape) =>
+      shape._tag === "text" && shape.y >= head + strip + 9 && shape.text.includes(quote) ? [shape.y] : []
     )
+    return found.length === 0 ? null : Math.min(...found)
   }
 
   /** A cut stays marked after its label has scrolled out of sight. */

@@ -22,5 +22,5 @@ export const heightFor = (
 ): number | null =>
   heights.find((height) => {
     const diagram = new Diagram(recording, outlook, { ...sheet, height })
-    return marks.every((mark) => diagram.shows(mark))
+    return marks.every((mark) => diagram.yOf(mark) !== null)
   }) ?? null

@@ -32,6 +32,24 @@ export const drawnTexts = (page: Page): Promise<ReadonlyArray<string>> =>
     return texts.filter(({ y }) => y > 30).map(({ text }) => text)
   })
 
+/** The texts of the diagram and of the nodes' states that are on the screen and not covered. It needs `watchCanvases`. */
+export const textsInView = (page: Page): Promise<ReadonlyArray<string>> =>
+  page.evaluate(() => {
+    const shows = (element: Element, y: number): boolean => {
+      const { left, width } = element.getBoundingClientRect()
+      return [y - 5, y + 5].every((edge) => element.contains(document.elementFromPoint(left + width / 2, edge)))
+    }
+    const drawn = Array.from(document.querySelectorAll(".diagram canvas")).flatMap((canvas) => {
+      const texts: ReadonlyArray<{ text: string; y: number }> = Reflect.get(canvas, "texts") ?? []
+      return texts.filter(({ y }) => y > 30 && shows(canvas, canvas.getBoundingClientRect().top + y))
+    })
+    const states = Array.from(document.querySelectorAll<HTMLElement>(".states p, .states .commit")).filter((line) => {
+      const { height, top } = line.getBoundingClientRect()
+      return shows(line, top + height / 2)
+    })
+    return [...drawn.map(({ text }) => text), ...states.map(({ innerText }) => innerText)]
+  })
+
 export const saved = async (page: Page, what: string): Promise<{ readonly path: string; readonly text: string }> => {
   const [download] = await Promise.all([page.waitForEvent("download"), page.getByLabel("Save").selectOption(what)])
   const path = await download.path()

@@ -1,5 +1,5 @@
 /** The page layout: the tutorial chapter, the cluster, and a sidebar with the nodes' states, the controls and the event list. */
-import { type CSSProperties, type JSX, memo, type MouseEvent, useMemo, useRef, useSyncExternalStore } from "react"
+import { type CSSProperties, type JSX, memo, type MouseEvent, useMemo, useSyncExternalStore } from "react"
 import type { Entry } from "../../../protocol/Trace.ts"
 import { palettes } from "../../diagram/Palette.ts"
 import { Story } from "../../diagram/Story.tsx"
@@ -14,33 +14,27 @@ import { tickMs, type WithPlayer } from "./Player.ts"
 import { FaultPanel, ScenarioForm } from "./Sidebar.tsx"
 import { Stage } from "./Stage.tsx"
 import { States } from "./States.tsx"
+import { useStepInView } from "./useStepInView.ts"
 
 /** The text of the current step, and the buttons that move through a chapter. */
 const GuideCard = ({ guide }: { readonly guide: Guide }): JSX.Element => {
-  const card = useRef<HTMLElement>(null)
   const { chapter, current, player, step } = guide
   const { length } = chapter!.steps
   const following = chapters[chapters.indexOf(chapter!) + 1]
   const go = (to: number) => () => {
     guide.go(to)
     Address.remember(guide)
-    // In a single column, this brings the states and the diagram below the card into view.
-    const reading = card.current!.parentElement!
-    // The card may be sticky, so the heading above it gives the position.
-    if (getComputedStyle(reading).display === "contents") {
-      scrollBy(0, reading.firstElementChild!.getBoundingClientRect().bottom + 4)
-    }
   }
   if (step === null || current === undefined) {
     return (
-      <section ref={card} className="guide">
+      <section className="guide">
         <Button className="strong" onPress={go(0)}>Start the chapter</Button>
         <p className="quiet">The lab shows the moment from your link.</p>
       </section>
     )
   }
   return (
-    <section ref={card} className="guide" aria-label="Guided steps">
+    <section className="guide" aria-label="Guided steps">
       <nav className="row">
         <Button shortcut="PageUp" isDisabled={step === 0} onPress={go(step - 1)}>Back</Button>
         <span className="quiet" title={`Step ${step + 1} of ${length}`}>{step + 1}/{length}</span>
@@ -101,6 +95,7 @@ export const Lab = ({ guide }: { readonly guide: Guide }): JSX.Element => {
   useSyncExternalStore(player.subscribe, () => player.version)
   const { chapter } = guide
   const neededHeight = useHeightFor(guide)
+  useStepInView(guide)
   const { outlook, tape: { recording } } = player
   const hasControls = player.hasControls || guide.current?.scenario !== player.text || player.isFile
   const headlines = recording.story.filter(({ atMs, kind, role }) =>

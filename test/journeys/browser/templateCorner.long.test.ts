@@ -80,7 +80,9 @@ const outOfReach = (mayScroll: boolean): ReadonlyArray<string> =>
     // Cards overlap, but their left edge shows.
     const hit = document.elementFromPoint(left + Math.min(8, width / 2), top + height / 2)
     const isOnScreen = left >= -1 && top >= -1 && right <= innerWidth + 1 && bottom <= innerHeight + 1
-    return !isOnScreen || !(control.contains(hit) || hit?.contains(control) || hit?.closest("label")?.contains(control))
+    const card = control.closest(".card:has(.card-half)")?.getBoundingClientRect()
+    return !isOnScreen || right > (card?.right ?? Infinity) ||
+      !(control.contains(hit) || hit?.contains(control) || hit?.closest("label")?.contains(control))
   }).map((control) => control.outerHTML.slice(0, 80))
 
 /** Forms and lobbies may scroll, and so may the built-in page's side panels. */

@@ -323,6 +323,18 @@ describe.skipIf(findChromium() === null)("the page", () => {
     assert.strictEqual((await known(page, ({ counters }) => counters)).resyncs, before.resyncs + 1)
   })
 
+  it("does not say that its own node has stopped responding when that node has lost its majority", async () => {
+    const fixture = await serve({ bots: 0 })
+    const { page } = await open(fixture.page)
+    await join(page)
+    const [other, , own] = nodes
+    fixture.game.succeed(own.peerId, { cause: "handover", nothingLost: true, failoverMs: 0 }, other)
+    await page.locator(".host-line").getByText("This machine is the host").waitFor()
+    fixture.game.succeed(other.peerId, { cause: "silence", nothingLost: true, failoverMs: 900 }, own)
+    await page.getByText("Ada is now the host.").first().waitFor()
+    assert.match((await known(page, ({ banner }) => banner))!, /^Your node lost contact with the others\./)
+  })
+
   it("keeps its seat across a reload, and gives it to one window at a time", async () => {
     const fixture = await serve()
     const { page } = await open(fixture.page)

@@ -3,7 +3,7 @@ import { Cause, Context, Effect, Exit, type Mailbox, Predicate, Redacted, Schema
 import type { Answer, FromWorker, Order, Question, Start, ToWorker } from "../browser/client/tab/Messages.ts"
 import { expectsPeers, type Facts } from "../core/tab/Joining.ts"
 import { isRelayed } from "../core/tab/roles/Fitness.ts"
-import type { AnyGame } from "../games/Game.ts"
+import type { GameIdentity } from "../games/GameIdentity.ts"
 import * as WebRtcWorker from "../layers/network/webrtc/WebRtcWorker.ts"
 import { Directory, type DirectoryService } from "../layers/tab/Directory.ts"
 import { PartyLinks } from "../layers/tab/PartyLinks.ts"
@@ -129,7 +129,7 @@ export const noFacts: Facts = {
 }
 
 const run = Effect.fnUntraced(
-  function*(load: TabNode.EngineLoader, game: AnyGame, surroundings: Surroundings) {
+  function*(load: TabNode.EngineLoader, game: GameIdentity, surroundings: Surroundings) {
     const { ask, inbox, limitRules, locks, openDatabase, post } = surroundings
     const start = (yield* inbox.take) as Start
     const { ruleTimeoutMs = usualRuleTimeoutMs } = start.timeouts
@@ -235,10 +235,10 @@ const endOf = (exit: Exit.Exit<void, unknown>): FromWorker => {
 /** Runs until the page stops the node or the node fails, and then tells the page. */
 export const serve = (
   load: TabNode.EngineLoader,
-  game: Effect.Effect<AnyGame>,
+  game: Effect.Effect<GameIdentity>,
   surroundings: Surroundings
 ): Effect.Effect<void> =>
   Effect.map(
-    Effect.exit(Effect.flatMap(game, (rules) => run(load, rules, surroundings))),
+    Effect.exit(Effect.flatMap(game, (identity) => run(load, identity, surroundings))),
     (exit) => surroundings.post(endOf(exit))
   )

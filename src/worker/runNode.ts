@@ -4,9 +4,8 @@
  */
 import type { AnyGame } from "../games/Game.ts"
 import { gameProblem } from "../games/Given.ts"
-import * as ReplicaLayers from "../layers/tab/ReplicaLayers.ts"
 import * as TabEngines from "../layers/tab/TabEngines.ts"
-import { runWith } from "./runWith.ts"
+import { runWhole } from "./runWhole.ts"
 
 const checked = async (loading: AnyGame | Promise<AnyGame>): Promise<AnyGame> => {
   const game = await loading
@@ -16,5 +15,4 @@ const checked = async (loading: AnyGame | Promise<AnyGame>): Promise<AnyGame> =>
 }
 
 /** Call it once, at the top level of a Worker's module and before any `await`, so that it gets the first message. */
-export const runNode = (game: AnyGame | Promise<AnyGame>): void =>
-  runWith(ReplicaLayers.loaded(TabEngines.either), checked(game))
+export const runNode = (game: AnyGame | Promise<AnyGame>): void => runWhole(TabEngines.either, checked(game))

@@ -4,8 +4,7 @@ import type { FromWorker, Question, ToWorker } from "../browser/client/tab/Messa
 import { systemClock } from "../browser/webrtc/Clock.ts"
 import { install } from "../core/host/faults/TimeLimit.ts"
 import * as LoopTimer from "../core/tab/LoopTimer.ts"
-import type { AnyGame } from "../games/Game.ts"
-import { prepare } from "../games/Prepare.ts"
+import type { GameIdentity } from "../games/GameIdentity.ts"
 import * as NodeLocks from "../layers/tab/NodeLocks.ts"
 import * as StoreIndexedDb from "../layers/tab/StoreIndexedDb.ts"
 import type { EngineLoader } from "../layers/tab/TabNode.ts"
@@ -30,11 +29,11 @@ const limitRules = (limitMs: number): void => {
   install(timer)
 }
 
-export const runWith = (load: EngineLoader, game: AnyGame | Promise<AnyGame>): void => {
+export const runWith = (load: EngineLoader, game: GameIdentity | Promise<GameIdentity>): void => {
   const inbox = Effect.runSync(Mailbox.make<ToWorker>())
   addEventListener("message", ({ data }: MessageEvent<ToWorker>) => inbox.unsafeOffer(data))
-  const rules = Effect.tap(Effect.promise(async () => game), (loaded) => Effect.promise(() => prepare(loaded)))
+  const identity = Effect.promise(async () => game)
   const locks = "locks" in navigator ? NodeLocks.over(navigator.locks) : undefined
-  const program = serve(load, rules, { inbox, post, ask, limitRules, locks, openDatabase: StoreIndexedDb.open })
+  const program = serve(load, identity, { inbox, post, ask, limitRules, locks, openDatabase: StoreIndexedDb.open })
   Effect.runFork(Logger.withMinimumLogLevel(program, LogLevel.Warning))
 }

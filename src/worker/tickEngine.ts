@@ -1,6 +1,11 @@
 /** The engine for `ordering: "tick"`. `hostless build` makes it a file of its own, which a light client loads late. */
+import type { AnyGame } from "../games/Game.ts"
+import { prepare } from "../games/Prepare.ts"
 import * as EngineBully from "../layers/engine/EngineBully.ts"
 import * as ReplicaLayers from "../layers/tab/ReplicaLayers.ts"
 import type { ReplicaLayer } from "../layers/tab/TabNode.ts"
 
-export const layer: ReplicaLayer = ReplicaLayers.layer(() => EngineBully.layer)
+export const layerFor = async (game: AnyGame): Promise<ReplicaLayer> => {
+  await prepare(game)
+  return ReplicaLayers.layer(() => EngineBully.layer, game)
+}

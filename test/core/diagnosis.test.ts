@@ -3,7 +3,7 @@ import { judge, type Measured, type MeetingResult, type NetworkResult } from "..
 import { diagnose, type Evidence, patienceMs, type Stranded, unreportedMs } from "../../src/core/diagnosis/Diagnose.ts"
 import { english } from "../../src/core/diagnosis/English.ts"
 import { explain } from "../../src/core/diagnosis/Explain.ts"
-import { wordingFor } from "../../src/core/diagnosis/Languages.ts"
+import { loadWording } from "../../src/core/diagnosis/Languages.ts"
 import { type Mapping, natOf } from "../../src/core/diagnosis/Network.ts"
 import { Epoch } from "../../src/protocol/Ids.ts"
 import type { NetworkReport } from "../../src/protocol/NetworkReport.ts"
@@ -146,10 +146,10 @@ describe("the diagnosis", () => {
     assert.isNull(ofCluster({ ...cluster, epoch: Epoch.make(1) }))
   })
 
-  it("is explained in each language, even if it comes from a later release", () => {
+  it("is explained in each language, even if it comes from a later release", async () => {
     const diagnosis = { code: "turn-refused", causes: ["strict-nat-both", "turn-refused"], peer: "Bo" }
     assert.match(explain(diagnosis, english).message, /^Cannot connect to Bo\. You are both.* The TURN server refused/)
-    assert.match(explain(diagnosis, wordingFor(["fr", "de-AT"])).advice, /^Lade das Spiel neu/)
+    assert.match(explain(diagnosis, await loadWording(["fr", "de-AT"])).advice, /^Lade das Spiel neu/)
     assert.equal(
       explain({ code: "constructor", causes: ["constructor"], peer: null }, english).message,
       "(constructor)"

@@ -1,6 +1,6 @@
 /** The shell's dialog. It lives in a shadow root, so that an app's styles and the shell's do not affect each other. */
 import { type Child, element } from "./elements.ts"
-import { words } from "./words.ts"
+import { loadWords, words } from "./words.ts"
 
 export interface Card {
   /** Names the card for styles and tests. */
@@ -14,19 +14,21 @@ export interface Card {
 }
 
 export class Overlay {
-  private readonly root = element("div", { id: "hostless-shell", lang: words.locale }).attachShadow({ mode: "open" })
+  private readonly root = element("div", { id: "hostless-shell" }).attachShadow({ mode: "open" })
   private readonly dialog = element("dialog", { tabIndex: -1 })
   private readonly corner = element("div", { className: "corner" })
   private usual: Card | null = null
   private first: Card | null = null
 
-  /** Resolves once the style sheet has loaded. */
+  /** Resolves once the style sheet and the words have loaded. */
   static async create(styles: string): Promise<Overlay> {
     const overlay = new Overlay()
     const sheet = element("link", { rel: "stylesheet", href: styles })
     overlay.root.append(sheet, overlay.dialog, overlay.corner)
     document.body.append(overlay.root.host)
-    await new Promise((resolve) => ["load", "error"].forEach((type) => sheet.addEventListener(type, resolve)))
+    const styled = new Promise((resolve) => ["load", "error"].forEach((type) => sheet.addEventListener(type, resolve)))
+    await Promise.all([styled, loadWords()])
+    overlay.root.host.setAttribute("lang", words.locale)
     // A page keeps clear of the corner with this property.
     new ResizeObserver(() =>
       document.documentElement.style.setProperty("--hostless-corner-height", `${overlay.corner.offsetHeight}px`)

@@ -1,13 +1,10 @@
 /** Shows the route to each peer, and why a connection fails. */
 import { concernsPlayers, type Explanation, routeText } from "../../core/diagnosis/Explain.ts"
-import { wordingFor } from "../../core/diagnosis/Languages.ts"
 import type { Person } from "../../core/tab/Joining.ts"
 import { readable } from "../../protocol/Ids.ts"
 import type { PeerRoute } from "../../protocol/Routes.ts"
 import { button, element } from "./elements.ts"
-import { words } from "./words.ts"
-
-const wording = wordingFor(navigator.languages)
+import { wording, words } from "./words.ts"
 
 /** A player who cannot reach anybody has the same problem with many peers. */
 const shownMax = 2

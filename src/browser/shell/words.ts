@@ -1,10 +1,22 @@
 /** The shell's text in the browser's preferred language, falling back to English. */
-import { inLanguage } from "../../core/data/text/Language.ts"
+import { loadLanguage } from "../../core/data/text/Language.ts"
+import * as Diagnoses from "../../core/diagnosis/English.ts"
+import { loadWording } from "../../core/diagnosis/Languages.ts"
 import { english } from "./words/English.ts"
-import { german } from "./words/German.ts"
-import { spanish } from "./words/Spanish.ts"
 
-export const words = inLanguage({ en: english, de: german, es: spanish }, navigator.languages)
+export let words = english
+export let wording = Diagnoses.english
+
+const translations = {
+  de: async () => (await import("./words/German.ts")).german,
+  es: async () => (await import("./words/Spanish.ts")).spanish
+}
+
+/** The shell shows nothing before this has resolved. A top-level `await` would fail in a build for older browsers. */
+export const loadWords = async (): Promise<void> => {
+  const { languages } = navigator
+  ;[words, wording] = await Promise.all([loadLanguage(english, translations, languages), loadWording(languages)])
+}
 
 /** Null stands for a player whose name is unknown. */
 export const listed = (names: ReadonlyArray<string | null>): string => {

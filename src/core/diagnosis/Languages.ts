@@ -1,8 +1,9 @@
-/** The wording in all of the page's languages. A node imports only English, which keeps its bundle small. */
-import { inLanguage } from "../data/text/Language.ts"
+/** The wording in the page's other languages, each of which is downloaded only by those who read it. */
+import { loadLanguage } from "../data/text/Language.ts"
 import { english, type Wording } from "./English.ts"
-import { german } from "./German.ts"
-import { spanish } from "./Spanish.ts"
 
-export const wordingFor = (preferred: ReadonlyArray<string>): Wording =>
-  inLanguage({ en: english, de: german, es: spanish }, preferred)
+export const loadWording = (preferred: ReadonlyArray<string>): Promise<Wording> =>
+  loadLanguage(english, {
+    de: async () => (await import("./German.ts")).german,
+    es: async () => (await import("./Spanish.ts")).spanish
+  }, preferred)

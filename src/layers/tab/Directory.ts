@@ -1,12 +1,11 @@
 /** The cards of a party's tabs, as this tab knows them. `DirectoryExchange` keeps them current. */
 import { Context, Effect, Layer, type Scope } from "effect"
-import { rulesOf } from "../../core/host/RulesId.ts"
 import type { Entry } from "../../core/tab/roles/CardTable.ts"
 import type { Card, CardChange } from "../../protocol/Card.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
-import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { TabPresence } from "../../services/tab/TabPresence.ts"
+import { TabGame } from "./TabGame.ts"
 
 export type { Entry }
 
@@ -87,7 +86,7 @@ export const make = (first: Card): DirectoryService => {
 export const layer = Layer.effect(
   Directory,
   Effect.gen(function*() {
-    const [{ incarnation, peerId: id }, game, presence] = yield* Effect.all([NodeIdentity, CurrentGame, TabPresence])
-    return make({ id, incarnation, revision: 0, rules: rulesOf(game), tab: presence() ?? "visible", role: "light" })
+    const [{ incarnation, peerId: id }, game, presence] = yield* Effect.all([NodeIdentity, TabGame, TabPresence])
+    return make({ id, incarnation, revision: 0, rules: game.rules, tab: presence() ?? "visible", role: "light" })
   })
 )

@@ -1,8 +1,11 @@
 /** The layers that a tab runs while it is a replica. They are rebuilt for each promotion. */
 import { Context, Effect, Layer, Stream } from "effect"
+import { withSource } from "../../core/host/faults/Revision.ts"
+import { isSame, rulesOf } from "../../core/host/RulesId.ts"
 import { isUnchanged, needsTicks } from "../../core/host/sequencer/Stillness.ts"
 import type { RoomState } from "../../core/room/Room.ts"
 import { mayIdle } from "../../core/room/Stepless.ts"
+import type { AnyGame } from "../../games/Game.ts"
 import { mainRoom, type RoomId } from "../../protocol/Ids.ts"
 import { moderatedMax } from "../../protocol/Party.ts"
 import { AddressLimits, type PerAddress, usual } from "../../services/clients/AddressLimits.ts"
@@ -43,7 +46,9 @@ import { PartyLinks } from "./PartyLinks.ts"
 import * as Returning from "./Returning.ts"
 import * as StoredDisk from "./StoredDisk.ts"
 import type { TabEngine } from "./TabEngines.ts"
-import type { EngineLoader, ReplicaLayer } from "./TabNode.ts"
+import { TabGame } from "./TabGame.ts"
+import type { ReplicaLayer } from "./TabNode.ts"
+import type { EngineStart } from "./TabRole.ts"
 import { TabSetup } from "./TabSetup.ts"
 import { moveMsOf } from "./tunnel/SeatMoves.ts"
 import { ServedTabs } from "./tunnel/ServedTabs.ts"
@@ -195,13 +200,12 @@ const links = Layer.effectContext(Effect.gen(function*() {
   return Context.add(Context.make(LinksOfRun, ofRun), PeerLinks, ofRun.service())
 })).pipe(Layer.provideMerge(MessageQueuesBounded.layer))
 
-/** A host hands over when the scope closes. */
-export const layer = (engine: TabEngine): ReplicaLayer => ({ listenMs }) =>
+const layerWithGame = (engine: TabEngine, { listenMs }: EngineStart) =>
   Layer.unwrapEffect(Effect.gen(function*() {
-    const setup = yield* TabSetup
+    const { store, timeouts } = yield* TabSetup
+    const game = yield* CurrentGame
     const identity = yield* NodeIdentity
     const config = yield* ClusterConfig
-    const { game, store, timeouts } = setup
     const isCommitted = game.ordering === "committed"
     const inherit = yield* InheritedJournal.prepare
     const returning = yield* Returning.make
@@ -243,5 +247,21 @@ export const layer = (engine: TabEngine): ReplicaLayer => ({ listenMs }) =>
     )
   }))
 
-/** The loader of an engine whose code is already there. */
-export const loaded = (engine: TabEngine): EngineLoader => Effect.succeed(layer(engine))
+const otherRules = "The game has another version or other schemas in this browser than it had when the site was built. "
+  + "They must not depend on where the rules run."
+
+/** The game as this tab has announced it. */
+const announced = (written: AnyGame) =>
+  Layer.effect(
+    CurrentGame,
+    Effect.flatMap(Effect.all([TabSetup, TabGame]), ([{ codeHash, fingerprint }, { rules }]) => {
+      const game = fingerprint === undefined
+        ? written
+        : withSource(written, () => ({ digest: codeHash ?? fingerprint, fingerprint }))
+      return isSame(rulesOf(game), rules) ? Effect.succeed(game) : Effect.fail({ detail: otherRules })
+    })
+  )
+
+/** `game` must be prepared. A host hands over when the scope closes. */
+export const layer = (engine: TabEngine, game: AnyGame): ReplicaLayer => (start) =>
+  Layer.provideMerge(layerWithGame(engine, start), announced(game))

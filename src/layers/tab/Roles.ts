@@ -17,6 +17,7 @@ import * as DriverClock from "../network/webrtc/DriverClock.ts"
 import { Directory, linkedCards } from "./Directory.ts"
 import { HeardReplicas } from "./HeardReplicas.ts"
 import { put } from "./Store.ts"
+import { TabGame } from "./TabGame.ts"
 import { type TabLinkChange, TabLinks } from "./TabLinks.ts"
 import { type Phase, TabRole } from "./TabRole.ts"
 import { TabSetup } from "./TabSetup.ts"
@@ -194,7 +195,7 @@ const successorMs = 2_500
 const make = Effect.gen(function*() {
   const [directory, links, setup, { quorum }] = yield* Effect.all([Directory, TabLinks, TabSetup, ClusterConfig])
   // The built-in start screen reads the site's settings without knowing the game.
-  const problem = problemOfReplicas(setup.replicas, setup.game)
+  const problem = problemOfReplicas(setup.replicas, yield* TabGame)
   if (problem !== null) return yield* Effect.fail({ detail: `"replicas" in hostless.json ${problem}` })
   const clock = yield* DriverClock.make
   directory.set({ replicas: quorum ? "all" : setup.replicas ?? usualReplicas })

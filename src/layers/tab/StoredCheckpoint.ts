@@ -1,14 +1,14 @@
 /** A light client's checkpoint in its `Store`. It stays there until an engine has taken it into its journal. */
 import { Context, Effect, Layer, Schema } from "effect"
-import { isRelated, rulesOf } from "../../core/host/RulesId.ts"
+import { isRelated } from "../../core/host/RulesId.ts"
 import { isIntact } from "../../core/tab/checkpoints/Parts.ts"
 import { Checkpoint, checkpointFormat, CheckpointHeader } from "../../protocol/Checkpoint.ts"
 import { comparePositions, type MatchPosition } from "../../protocol/MatchPosition.ts"
 import { compare } from "../../protocol/Reign.ts"
 import { tooNew, Versioned } from "../../protocol/StoredFormat.ts"
-import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import { IdentityError } from "../../services/network/NodeIdentity.ts"
 import * as StoredValues from "./StoredValues.ts"
+import { TabGame } from "./TabGame.ts"
 import { TabSetup } from "./TabSetup.ts"
 
 export class StoredCheckpoint extends Context.Tag("hostless/tab/StoredCheckpoint")<StoredCheckpoint, {
@@ -38,8 +38,8 @@ export const checkFormat = (value: unknown): Effect.Effect<void, IdentityError> 
 
 const make = Effect.gen(function*() {
   const { store } = yield* TabSetup
-  const game = yield* CurrentGame
-  const rules = rulesOf(game)
+  const game = yield* TabGame
+  const { rules } = game
   const prefix = `checkpoint/${game.name}/`
   const read = (key: string) =>
     Effect.mapError(store.read(key), ({ message }) => new IdentityError({ reason: "unreadable", detail: message }))

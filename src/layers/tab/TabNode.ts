@@ -3,13 +3,11 @@
  * `ReplicaLayers` come and go above them. Nothing that it imports needs Node.
  */
 import { Effect, Layer, Schema } from "effect"
-import { withSource } from "../../core/host/faults/Revision.ts"
-import { rulesOf } from "../../core/host/RulesId.ts"
 import { tabSettings } from "../../core/tab/Settings.ts"
+import type { GameIdentity } from "../../games/GameIdentity.ts"
 import { StoredMembers } from "../../protocol/Members.ts"
 import { Moderator } from "../../services/clients/Moderator.ts"
 import type { Discovery } from "../../services/Discovery.ts"
-import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import type { MessageQueues } from "../../services/MessageQueues.ts"
 import type { BeatChannel } from "../../services/network/BeatChannel.ts"
 import { MembersStore } from "../../services/network/ClusterMembers.ts"
@@ -32,6 +30,7 @@ import * as StoredIdentity from "./StoredIdentity.ts"
 import * as StoredPair from "./StoredPair.ts"
 import { Switchboard } from "./Switchboard.ts"
 import { TabDiscovery } from "./TabDiscovery.ts"
+import { TabGame } from "./TabGame.ts"
 import { TabLinks } from "./TabLinks.ts"
 import { TabRole } from "./TabRole.ts"
 import { type Setup, TabSetup } from "./TabSetup.ts"
@@ -68,9 +67,9 @@ type Transport = PeerLinks | Discovery | BeatChannel | MessageQueues | Meeting
 
 export type BaseServices =
   | Layer.Layer.Success<typeof BaseLayers.layer>
-  | CurrentGame
   | HeardReplicas
   | Needs
+  | TabGame
   | TabLinks
   | TabRole
   | TabSetup
@@ -78,23 +77,22 @@ export type BaseServices =
 
 export type ReplicaLayer = EngineCode<BaseServices>
 
-/** Loads the engine's code. It is run again after a failure. */
+/** Loads the engine's code and the game's rules. It is run again after a failure. */
 export type EngineLoader = Effect.Effect<ReplicaLayer, { readonly detail: string }>
 
 export interface Options<E> extends Setup {
+  readonly game: GameIdentity
   readonly load: EngineLoader
   /** Its links must be built with `PeerLinksOver`. */
   readonly transport: Layer.Layer<Transport, E, Needs>
 }
 
 /** Provides `BaseServices`. The engine stops first when the scope closes, so that a host can hand over. */
-export const layer = <E>({ load, transport, ...setup }: Options<E>) =>
+export const layer = <E>({ game, load, transport, ...setup }: Options<E>) =>
   Layer.unwrapEffect(Effect.gen(function*() {
-    const { codeHash, fingerprint, invitation, isFounder, label, store, timeouts } = setup
+    const { fingerprint, invitation, isFounder, label, store, timeouts } = setup
     const { identity, moderator } = yield* StoredIdentity.make(store, label)
-    const game = fingerprint === undefined
-      ? setup.game
-      : withSource(setup.game, () => ({ digest: codeHash ?? fingerprint, fingerprint }))
+    const rules = { ...game.rules, ...fingerprint !== undefined && { fingerprint } }
     const isCommitted = game.ordering === "committed"
     const clock = yield* Effect.clock
     const switchboard = new Switchboard()
@@ -110,11 +108,11 @@ export const layer = <E>({ load, transport, ...setup }: Options<E>) =>
         election: isCommitted ? "raft" : "bully",
         quorum: isCommitted
       }),
-      CurrentGame.layer(game),
+      TabGame.layer({ ...game, rules }),
       Layer.succeed(NodeIdentity, identity),
       Layer.succeed(Moderator, moderator),
       Layer.succeed(Overlay, { ...switchboard.overlay, discovery: discovery.wrap }),
-      Layer.succeed(ServedRules, rulesOf(game)),
+      Layer.succeed(ServedRules, rules),
       Layer.succeed(HeardReplicas, discovery.service),
       Layer.succeed(TabRole, runs.service),
       Layer.succeed(TabSetup, setup),

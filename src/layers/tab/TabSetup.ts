@@ -2,7 +2,6 @@
 import { Context } from "effect"
 import type { Facts } from "../../core/tab/Joining.ts"
 import type { ReplicaCount } from "../../core/tab/ReplicaCount.ts"
-import type { AnyGame } from "../../games/Game.ts"
 import type { Invitation } from "../../protocol/Invitation.ts"
 import type { Visitor } from "../../protocol/Party.ts"
 import type { Timeouts } from "../../services/node/ClusterConfig.ts"
@@ -19,7 +18,6 @@ interface WaitHooks {
 }
 
 export interface Setup extends WaitHooks {
-  readonly game: AnyGame
   readonly invitation: Invitation
   /** Whether this tab created the invitation. Any other tab waits for a host, unless it has the match stored. */
   readonly isFounder: boolean

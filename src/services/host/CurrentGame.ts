@@ -1,6 +1,6 @@
 /** The game played in this node's rooms. */
 import { Context, Effect, Layer } from "effect"
-import { gameShape } from "../../core/data/Shape.ts"
+import { rulesOf } from "../../core/host/RulesId.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { isPrepared, prepare } from "../../games/Prepare.ts"
 import { Application } from "../node/Application.ts"
@@ -17,11 +17,13 @@ export class CurrentGame extends Context.Tag("hostless/CurrentGame")<CurrentGame
    * const GameLive = CurrentGame.layer(Pong)
    * ```
    */
-  static readonly layer = (game: AnyGame): Layer.Layer<CurrentGame | Application> =>
-    Layer.merge(
+  static readonly layer = (game: AnyGame): Layer.Layer<CurrentGame | Application> => {
+    const rules = rulesOf(game)
+    return Layer.merge(
       CurrentGame.prepared(game),
-      Application.layer({ name: game.name, version: game.version, shape: gameShape(game) })
+      Application.layer({ name: game.name, version: game.version, shape: rules.shape, rules })
     )
+  }
 
   /** Provides only the game, once its `prepare` has finished. */
   static readonly prepared = (game: AnyGame): Layer.Layer<CurrentGame> =>

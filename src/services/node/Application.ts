@@ -3,6 +3,7 @@
  * handshake, and refuse a peer with a different name or version.
  */
 import { Context, Layer } from "effect"
+import type { RulesId } from "../../protocol/RulesId.ts"
 
 export interface ApplicationService {
   /** Lower-case letters, digits and `-`. */
@@ -14,9 +15,11 @@ export interface ApplicationService {
    * @default 0
    */
   readonly shape?: number | undefined
+  /** The rules of a game, which peers learn in the handshake. @internal */
+  readonly rules?: RulesId | undefined
 }
 
 export class Application extends Context.Tag("hostless/Application")<Application, ApplicationService>() {
-  static readonly layer = ({ name, shape = 0, version }: ApplicationService): Layer.Layer<Application> =>
-    Layer.succeed(Application, { name, shape, version })
+  static readonly layer = ({ name, rules, shape = 0, version }: ApplicationService): Layer.Layer<Application> =>
+    Layer.succeed(Application, { name, shape, version, ...rules && { rules } })
 }

@@ -1,4 +1,5 @@
 /** The Worker for the built-in games that tick. They need only one engine and a part of Effect's Schema. */
+import { identityOf } from "../../games/GameIdentity.ts"
 import { type ImportEngine, loaderOf } from "../../worker/LazyEngine.ts"
 import { runWith } from "../../worker/runWith.ts"
 import { tickGames } from "../games/BuiltIn.ts"
@@ -11,5 +12,7 @@ const partyPong = {
   match: { ...Pong.match!, defaults: { ...Pong.match!.defaults, seatsMax: pongRules.seatsMax } }
 }
 
-export const runBuiltIn = (name: string, importEngine: ImportEngine): void =>
-  runWith(loaderOf(importEngine), name === Pong.name ? partyPong : tickGames[name]!)
+export const runBuiltIn = (name: string, importEngine: ImportEngine): void => {
+  const game = name === Pong.name ? partyPong : tickGames[name]!
+  runWith(loaderOf(importEngine, async () => game), identityOf(game))
+}

@@ -61,13 +61,18 @@ const types: Readonly<Record<string, string>> = {
 /** A name for 127.0.0.1 that is not a secure context, like a plain HTTP server on a LAN. */
 export const insecureHost = "lan.test"
 
-/** Serves a directory below a path, with nothing but its files. Returns the URL. */
-export const serveStatic = async (site: string, host = "127.0.0.1"): Promise<string> => {
+/** Serves a directory below a path, with nothing but its files. A file is sent once `admit` has resolved. Returns the URL. */
+export const serveStatic = async (
+  site: string,
+  host = "127.0.0.1",
+  admit = async (_path: string, _body: Buffer): Promise<void> => {}
+): Promise<string> => {
   const prefix = "/some/path/"
   const server = createServer(async (request, response) => {
     const { pathname } = new URL(request.url!, "http://site")
     const path = pathname.slice(prefix.length) || "index.html"
     const body = pathname.startsWith(prefix) ? await readFile(join(site, path)).catch(() => null) : null
+    if (body !== null) await admit(path, body)
     response.writeHead(body === null ? 404 : 200, {
       "content-type": types[extname(path)] ?? "application/octet-stream"
     })

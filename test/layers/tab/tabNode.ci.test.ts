@@ -5,6 +5,7 @@ import { connectMs } from "../../../src/core/tab/Joining.ts"
 import { tabSettings } from "../../../src/core/tab/Settings.ts"
 import { game as gameOf, Gather, Raftian } from "../../../src/entries/games.ts"
 import type { AnyGame } from "../../../src/games/Game.ts"
+import { identityOf } from "../../../src/games/GameIdentity.ts"
 import * as MessageQueuesBounded from "../../../src/layers/network/queues/MessageQueuesBounded.ts"
 import * as MeetingOver from "../../../src/layers/network/webrtc/MeetingOver.ts"
 import * as VirtualLan from "../../../src/layers/node/virtual/VirtualLan.ts"
@@ -44,10 +45,10 @@ const openTab = Effect.fnUntraced(function*(
   const guarded: Store.Store = { ...store, write: (...all) => tab.isOpen ? store.write(...all) : Effect.void }
   const scope = yield* Scope.make()
   const layer = TabNode.layer({
-    load: ReplicaLayers.loaded(TabEngines.either),
+    load: Effect.succeed(ReplicaLayers.layer(TabEngines.either, game)),
     facts: () => noFacts,
     learn: () => {},
-    game,
+    game: identityOf(game),
     invitation,
     isConnecting,
     isFounder,

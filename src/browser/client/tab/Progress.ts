@@ -1,6 +1,7 @@
 /** Turns the facts of one run into the status that its player sees, and decides when the tab follows another match. */
+import { english } from "../../../core/diagnosis/English.ts"
 import { explain } from "../../../core/diagnosis/Explain.ts"
-import { wordingFor } from "../../../core/diagnosis/Languages.ts"
+import { loadWording } from "../../../core/diagnosis/Languages.ts"
 import { type Facts, type Stage, stageOf } from "../../../core/tab/Joining.ts"
 import { isQuiet, type Own } from "../../../core/tab/Matches.ts"
 import { sleep } from "../../webrtc/Clock.ts"
@@ -60,6 +61,7 @@ const otherTabEveryMs = 2_000
 export class Progress {
   own: Own = { standing: "waiting", hasHost: false, players: [] }
   private readonly version: VersionCheck
+  private wording = english
   private hasPlayed = false
   private isSecond = false
   private hostedSinceMs: number | null = null
@@ -67,12 +69,13 @@ export class Progress {
 
   constructor(private readonly page: Page, private readonly run: NodeRun, private readonly choices: Choices) {
     this.version = new VersionCheck(page)
+    void loadWording(page.languages).then((wording) => this.wording = wording)
     if (run.slot.occupied !== null) void this.watchOtherTab(run.slot.occupied)
   }
 
   /** `follow` is the match to change to, if any. */
   assess(facts: Facts): { readonly status: TabStatus; readonly follow: string | null } {
-    const { choices: { back, inviter, match, switchTo }, page: { clock, languages }, run } = this
+    const { choices: { back, inviter, match, switchTo }, page: { clock }, run, wording } = this
     const waitedMs = clock.nowMs() - run.hostedAtMs
     this.dialledAtMs = facts.heard > facts.linked ? this.dialledAtMs ?? clock.nowMs() : null
     const stage = stageOf(facts, waitedMs, Math.min(waitedMs, clock.nowMs() - (this.dialledAtMs ?? Infinity)))
@@ -93,7 +96,6 @@ export class Progress {
     const isWaiting = standing === "waiting" && stage === "nobody" && (back === null || this.hasPlayed)
     const follow = (isAlone && back === null) || isSettled ? run.matches.toFollow(standing, clock.dateMs()) : null
     const [other] = standing === "played" || stage === "unreachable" ? run.matches.others(clock.dateMs()) : []
-    const wording = wordingFor(languages)
     const playerAt = (node: string): string => people.find((one) => one.node === node)?.name ?? wording.somebody
     const version = this.version.assess(facts)
     const others = online.filter(({ isSelf }) => !isSelf).map(({ name }) => name)

@@ -6,3 +6,10 @@ export const inLanguage = <A>(
   const found = preferred.map((tag) => tag.toLowerCase().split("-")[0]!).find((one) => Object.hasOwn(languages, one))
   return languages[found ?? "en"]!
 }
+
+/** The same for text that is downloaded on demand. English stands in for a language that fails to load. */
+export const loadLanguage = <A>(
+  english: A,
+  others: Readonly<Record<string, () => Promise<A>>>,
+  preferred: ReadonlyArray<string>
+): Promise<A> => inLanguage({ ...others, en: async () => english }, preferred)().catch(() => english)

@@ -1,12 +1,10 @@
 /** The part of a node's introduction that is the same on all its links. */
-import { Effect, Option } from "effect"
-import { rulesOf } from "../../../core/host/RulesId.ts"
+import { Effect } from "effect"
 import { processOf } from "../../../core/network/Twins.ts"
 import { protocolVersion } from "../../../protocol/Discovery.ts"
 import type { Introduction } from "../../../protocol/Handshake.ts"
 import { Accounts } from "../../../services/clients/Accounts.ts"
 import { ClientPort } from "../../../services/clients/ClientPort.ts"
-import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { SharedPage } from "../../../services/http/SharedPage.ts"
 import { BeatChannel } from "../../../services/network/BeatChannel.ts"
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
@@ -22,9 +20,8 @@ export const make = Effect.fnUntraced(function*(nonce: () => string) {
   const config = yield* ClusterConfig
   const application = yield* Application
   const clock = yield* Effect.clock
-  const game = Option.getOrNull(yield* Effect.serviceOption(CurrentGame))
-  // Runners and gateways of all versions link as version 0.
-  const rules = game?.version === application.version ? rulesOf(game) : null
+  // Runners and gateways of all versions link as version 0, and name no rules.
+  const { rules } = application
   const me: OwnIntroduction = {
     version: protocolVersion,
     cluster: config.cluster,

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs"
 import { basename, dirname, join } from "node:path"
 import { sourceOf } from "../../../core/host/faults/Revision.ts"
 import type { AnyGame } from "../../../games/Game.ts"
+import { identityOf } from "../../../games/GameIdentity.ts"
 import * as RulesFiles from "../../../layers/http/assets/RulesFiles.ts"
 import * as ProjectEffect from "../../../tools/vite/ProjectEffect.ts"
 import * as ProjectVite from "../../../tools/vite/ProjectVite.ts"
@@ -13,14 +14,21 @@ import { hashOf } from "../../rules/Stamp.ts"
 import type { Entries } from "./AppBuild.ts"
 import { withLoopGuards } from "./LoopGuards.ts"
 
+interface Imported {
+  /** Those that every tab needs before its first view. */
+  readonly atOnce: ReadonlyArray<string>
+  /** Those that only a replica needs. */
+  readonly forReplicas: ReadonlyArray<string>
+}
+
 export interface NodeFolder {
   /** Contains a hash of the files, so that a cache never mixes two builds. */
   readonly name: string
   readonly files: ReadonlyMap<string, string>
   /** The file that exports the user's own game. */
   readonly rules: string | null
-  /** The module that the Worker loads on demand, relative to this folder. Null if the Worker includes its engine. */
-  readonly engine: string | null
+  /** The modules that the Worker loads with `import()`, relative to this folder. */
+  readonly imported: Imported
   /** A hash of the built code of the user's own rules. */
   readonly codeHash: string | null
   /** See `RulesId`. */
@@ -85,17 +93,24 @@ const rulesOf = async (file: string, prebuilt: string): Promise<RulesFiles.Modul
 /** The argument for `ImportEngine`. */
 const importing = (engine: string | null): string => engine === null ? "" : `, (query) => import("${engine}" + query)`
 
-/** The import is dynamic because rules with a top-level `await` would delay `runNode` past the page's first message. */
-const ownEntry = (
-  { name }: AnyGame,
-  worker: string,
-  rules: string,
-  engine: string | null
-): string => `import { runNode } from "${worker}"
+/**
+ * A Worker with a separate engine imports the rules together with it. Any other still imports them dynamically, because rules
+ * with a top-level `await` would delay `runNode` past the page's first message.
+ */
+const ownEntry = (game: AnyGame, worker: string, rules: string, engine: string | null): string => {
+  const given = engine === null
+    ? "importGame(\"\")"
+    : `${JSON.stringify(identityOf(game))}, importGame${importing(engine)}`
+  return `import { runNode } from "${worker}"
 
-const isGame = (value) => value?.name === ${JSON.stringify(name)} && typeof value.run === "function"
-runNode(import("${rules}").then((all) => [all.default, ...Object.values(all)].find(isGame))${importing(engine)})
+const isGame = (value) => value?.name === ${JSON.stringify(game.name)} && typeof value.run === "function"
+const importGame = (query) => import("${rules}" + query).then((all) => [all.default, ...Object.values(all)].find(isGame))
+runNode(${given})
 `
+}
+
+const importedOf = (engine: string | null, ...rules: ReadonlyArray<string>): Imported =>
+  engine === null ? { atOnce: rules, forReplicas: [] } : { atOnce: [], forReplicas: [engine, ...rules] }
 
 const builtInEntry = ({ name, ordering }: AnyGame, engine: string | null): string =>
   `import { runBuiltIn } from "./built-in-${ordering}.js"\n\nrunBuiltIn(${JSON.stringify(name)}${importing(engine)})\n`
@@ -105,7 +120,7 @@ const folderOf = (
   game: AnyGame,
   prebuilt: string,
   own: Files,
-  { engine, rules }: Pick<NodeFolder, "engine" | "rules">,
+  { imported, rules }: Pick<NodeFolder, "imported" | "rules">,
   code?: Iterable<string>
 ): NodeFolder => {
   const files = new Map([...read(prebuilt, ["licences.md", "loading.js", "shell.css"]), ...own])
@@ -114,7 +129,7 @@ const folderOf = (
     : hashOf(Array.from(code, (text) => text.replaceAll("\r\n", "\n")).sort(), 12)
   // Tabs with different fingerprints find out by this name which of them has to reload.
   const fingerprint = sourceOf(game)?.fingerprint ?? null
-  return { name: `hostless-${hashOf([...files, fingerprint], 12)}`, files, rules, engine, codeHash, fingerprint }
+  return { name: `hostless-${hashOf([...files, fingerprint], 12)}`, files, rules, imported, codeHash, fingerprint }
 }
 
 /** `file` is the absolute path of the user's own game. `prebuilt` is the output of scripts/build-tab.js. */
@@ -124,7 +139,10 @@ export const make = async (game: AnyGame, file: string | undefined, prebuilt: st
   const engine = lazy.length === 0 ? null : "./engine.js"
   if (file === undefined) {
     const files = withChunks(prebuilt, [`built-in-${game.ordering}`, ...lazy])
-    return folderOf(game, prebuilt, [...files, ["node.js", builtInEntry(game, engine)]], { engine, rules: null })
+    return folderOf(game, prebuilt, [...files, ["node.js", builtInEntry(game, engine)]], {
+      imported: importedOf(engine),
+      rules: null
+    })
   }
   const { entry, sources } = await rulesOf(file, prebuilt)
   const node = ownEntry(game, `./${worker}.js`, `./${entry}`, engine)
@@ -132,7 +150,14 @@ export const make = async (game: AnyGame, file: string | undefined, prebuilt: st
   const guarded: Files = await Promise.all(
     Array.from(sources, async ([name, text]) => [name, String(await withLoopGuards(text))] as const)
   )
-  return folderOf(game, prebuilt, [...files, ...guarded, ["node.js", node]], { engine, rules: entry }, sources.values())
+  const imported = importedOf(engine, `./${entry}`)
+  return folderOf(
+    game,
+    prebuilt,
+    [...files, ...guarded, ["node.js", node]],
+    { imported, rules: entry },
+    sources.values()
+  )
 }
 
 /** The folder of a site whose app was built with the shell, the Worker and the rules. */
@@ -143,5 +168,5 @@ export const leadingTo = (entries: Entries, game: AnyGame, prebuilt: string): No
     ["shell.js", `export * from "../${shell}"\n`],
     ["node.js", ownEntry(game, `../${worker}`, `../${rules}`, engine)]
   ]
-  return folderOf(game, prebuilt, files, { engine, rules: null }, code)
+  return folderOf(game, prebuilt, files, { imported: importedOf(engine, `../${rules}`), rules: null }, code)
 }

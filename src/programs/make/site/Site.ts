@@ -52,15 +52,13 @@ export const install = async (site: string, out: string, patienceMs = 10_000): P
 /** Whether a build is replacing the folder's contents, or was killed while it did. */
 const isBusy = (out: string): boolean => Fs.existsSync(join(out, lockName))
 
-/** These modules and all that they import statically. The Worker's entry also needs its dynamic import, the rules. */
+/** These modules and all that they import statically. */
 const closureOf = async (site: string, entries: ReadonlyArray<string>): Promise<ReadonlySet<string>> => {
   const importsIn = await lexer()
   const paths = new Set(entries)
   for (const path of paths) {
     for (const { specifier: name, type } of importsIn(Fs.readFileSync(join(site, path), "utf8"))) {
-      if (name.startsWith(".") && (type !== "dynamic" || path.endsWith("/node.js"))) {
-        paths.add(posix.join(path, "..", name))
-      }
+      if (type !== "dynamic" && name.startsWith(".")) paths.add(posix.join(path, "..", name))
     }
   }
   return paths
@@ -77,11 +75,12 @@ const resourcesOf = (html: string): ReadonlyArray<string> =>
  */
 const markPages = async (
   site: string,
-  { codeHash, engine, fingerprint, name: folder }: NodeFolder.NodeFolder,
+  { codeHash, fingerprint, imported, name: folder }: NodeFolder.NodeFolder,
   later: ReadonlyArray<string>
 ): Promise<ReadonlyArray<string>> => {
-  const needed = [...await closureOf(site, [`${folder}/shell.js`, `${folder}/node.js`, ...later])]
-  const ofEngine = [...await closureOf(site, engine === null ? [] : [posix.join(folder, engine)])]
+  const inFolder = (paths: ReadonlyArray<string>) => paths.map((path) => posix.join(folder, path))
+  const needed = [...await closureOf(site, [...inFolder(["shell.js", "node.js", ...imported.atOnce]), ...later])]
+  const ofEngine = [...await closureOf(site, inFolder(imported.forReplicas))]
   const forFounders = JSON.stringify(ofEngine.filter((one) => !needed.includes(one)).map((one) => `./${one}`))
   return Fs.readdirSync(site, { recursive: true, encoding: "utf8" }).filter((path) => path.endsWith(".html")).flatMap(
     (path) => {

@@ -1,6 +1,8 @@
 /** The page's text in the browser's preferred language, falling back to English. */
 import { inLanguage } from "../../../core/data/text/Language.ts"
-import { wordingFor } from "../../../core/diagnosis/Languages.ts"
+import { english as en } from "../../../core/diagnosis/English.ts"
+import { german as de } from "../../../core/diagnosis/German.ts"
+import { spanish as es } from "../../../core/diagnosis/Spanish.ts"
 import { english, type Words } from "./English.ts"
 import { german } from "./German.ts"
 import { spanish } from "./Spanish.ts"
@@ -13,7 +15,7 @@ export const wordsOf = (preferred: ReadonlyArray<string>): Words =>
 export const words = wordsOf(typeof document === "undefined" ? [] : navigator.languages)
 
 /** The text of diagnoses and routes, which the page shares with nodes and apps. */
-export const wording = wordingFor([words.locale])
+export const wording = inLanguage({ en, de, es }, [words.locale])
 
 const list = new Intl.ListFormat(words.locale, { type: "conjunction" })
 

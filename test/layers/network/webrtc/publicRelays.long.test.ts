@@ -9,6 +9,7 @@ import type { Drivers } from "../../../../src/browser/webrtc/Bridge.ts"
 import { allOf } from "../../../../src/browser/webrtc/Driver.ts"
 import * as Nostr from "../../../../src/browser/webrtc/Nostr.ts"
 import * as Room from "../../../../src/core/room/Room.ts"
+import { identityOf } from "../../../../src/games/GameIdentity.ts"
 import * as BotsPlaying from "../../../../src/layers/clients/BotsPlaying.ts"
 import * as WebRtcWorker from "../../../../src/layers/network/webrtc/WebRtcWorker.ts"
 import * as ReplicaLayers from "../../../../src/layers/tab/ReplicaLayers.ts"
@@ -46,11 +47,11 @@ const game = tallyOf({
 /** A whole node with a player, which stays until the scope closes. */
 const openTab = Effect.fnUntraced(function*(drivers: Drivers, isFounder: boolean = false) {
   const base = yield* Layer.build(TabNode.layer({
-    load: ReplicaLayers.loaded(TabEngines.either),
+    load: Effect.succeed(ReplicaLayers.layer(TabEngines.either, game)),
     facts: () => noFacts,
     learn: () => {},
     replicas: "all",
-    game,
+    game: identityOf(game),
     invitation,
     isFounder,
     label: "tab",

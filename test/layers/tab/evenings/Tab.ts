@@ -6,8 +6,10 @@ import type { FromWorker, Question, ToWorker } from "../../../../src/browser/cli
 import type { Page } from "../../../../src/browser/client/tab/Page.ts"
 import * as Bridge from "../../../../src/browser/webrtc/Bridge.ts"
 import type { AnyGame } from "../../../../src/games/Game.ts"
+import { identityOf } from "../../../../src/games/GameIdentity.ts"
 import * as ReplicaLayers from "../../../../src/layers/tab/ReplicaLayers.ts"
 import * as TabEngines from "../../../../src/layers/tab/TabEngines.ts"
+import type { EngineLoader } from "../../../../src/layers/tab/TabNode.ts"
 import type { TabState } from "../../../../src/protocol/Heartbeat.ts"
 import { listen } from "../../../../src/protocol/PagePorts.ts"
 import { serve } from "../../../../src/worker/Serving.ts"
@@ -72,7 +74,8 @@ export class Tab {
   isOpen = true
   isFrozen = false
   isSlow = false
-  load = ReplicaLayers.loaded(TabEngines.either)
+  /** Replaces the loader of the engine and the rules. */
+  load: EngineLoader | null = null
   isPublished = (): boolean | null => null
   isOnline = true
   private bytesPerMs = Infinity
@@ -219,7 +222,8 @@ export class Tab {
       })
     const program = Effect.flatMap(Mailbox.make<ToWorker>(), (inbox) => {
       listen<ToWorker>(inside, (message) => inbox.unsafeOffer(message))
-      return serve(Effect.suspend(() => this.load), Effect.succeed(game), {
+      const load = Effect.suspend(() => this.load ?? Effect.succeed(ReplicaLayers.layer(TabEngines.either, game)))
+      return serve(load, Effect.succeed(identityOf(game)), {
         inbox,
         post,
         ask,

@@ -49,7 +49,7 @@ it("a light client loads the engine after its first view, retries, and takes ove
       await classroom.world.sleep(1)
       if (requests.push([query, guest.room !== null]) === 1) throw new Error("Failed to fetch")
       return tickEngine
-    })
+    }, async () => classroom.game)
     await classroom.world.sleep(5_000)
     assert.deepEqual(requests, [["", true], ["?retry=1", true]])
     await classroom.act()

@@ -5,11 +5,20 @@ import { pathToFileURL } from "node:url"
 import { Worker } from "node:worker_threads"
 import type * as Vite from "vite"
 import * as GameImports from "./GameImports.ts"
+import * as PlainExports from "./PlainExports.ts"
 
 /** The source of each game's description, by the name of its export. */
 export type Descriptions = Readonly<Record<string, string>>
 
-const query = "?hostless-description="
+/** What follows the game's file in the ids of the modules that are made from it. The first two end with an export's name. */
+const queries = { description: "?hostless-description=", value: "?hostless-export=", plain: "?hostless-plain" }
+
+/** Null unless the id starts with `prefix`. */
+const nameAfter = (prefix: string, id: string): string | null =>
+  id.startsWith(prefix) ? decodeURIComponent(id.slice(prefix.length).replace(/&.*/, "")) : null
+
+const passingOn = (name: string, from: string): string =>
+  `export { ${JSON.stringify(name)} as default } from ${JSON.stringify(from)}\n`
 
 /** Rules that take longer to load are left to the page and the nodes, which report why. */
 const patienceMs = 10_000
@@ -52,21 +61,21 @@ export class PageGame {
   /** Null unless the module is a description. An export that has none is passed on from the game's file. */
   load(id: string): Promise<string> | null {
     const file = this.sources.file()
-    if (!id.startsWith(file + query)) return null
-    const name = decodeURIComponent(id.slice((file + query).length).replace(/&.*/, ""))
+    const name = nameAfter(file + queries.description, id)
+    if (name === null) return null
     this.loaded.add(id)
-    return this.sources.descriptions().then((all) =>
-      all[name] ?? `export { ${JSON.stringify(name)} as default } from ${JSON.stringify(file)}\n`
-    )
+    return this.sources.descriptions().then((all) => all[name] ?? passingOn(name, file))
   }
 
   /** Call it with a module that other plugins have turned into JavaScript. */
   async transform(context: Vite.Rollup.PluginContext, code: string, id: string): Promise<string | null> {
     const file = this.sources.file()
+    if (!this.sources.isEnabled()) return null
+    if (id.startsWith(file)) return this.partOfFile(context, code, id)
     // A directory's index is imported by the directory's name.
     const stem = basename(/\/index\.\w+$/.test(file) ? dirname(file) : file).replace(/\.\w+$/, "")
-    const isOwn = !id.includes("/node_modules/") && !id.startsWith("\0") && !id.startsWith(file)
-    if (!this.sources.isEnabled() || !isOwn || !code.includes(stem) || !code.includes("import")) return null
+    const isOwn = !id.includes("/node_modules/") && !id.startsWith("\0")
+    if (!isOwn || !code.includes(stem) || !code.includes("import")) return null
     let program
     try {
       program = context.parse(code)
@@ -76,7 +85,21 @@ export class PageGame {
     }
     const isGameFile = async (specifier: string): Promise<boolean> =>
       specifier.includes(stem) && (await context.resolve(specifier, id))?.id === file
-    return GameImports.redirect(code, program, isGameFile, (name) => file + query + encodeURIComponent(name))
+    const standInFor = (name: string, isUsed: boolean): string =>
+      file + (isUsed ? queries.value : queries.description) + encodeURIComponent(name)
+    return GameImports.redirect(code, program, isGameFile, standInFor)
+  }
+
+  /** Vite loads the game's file for its plain part and for each export's value too, and so compiles them all alike. */
+  private partOfFile(context: Vite.Rollup.PluginContext, code: string, id: string): string | null {
+    const file = this.sources.file()
+    const plainId = file + queries.plain
+    const name = nameAfter(file + queries.value, id)
+    if (id !== file && id !== plainId && name === null) return null
+    // The hash of the built rules must not depend on the project's path.
+    const parts = PlainExports.split(code, context.parse(code), `./${basename(plainId)}`)
+    if (name !== null) return passingOn(name, parts?.names.includes(name) ? plainId : file)
+    return (id === file ? parts?.rest : parts?.plain) ?? null
   }
 
   /** Makes a dev server load the descriptions again. */

@@ -14,6 +14,7 @@ import type { AnyGame } from "../../../src/games/Game.ts"
 import type { SharedView } from "../../../src/protocol/View.ts"
 import { describeGames, viewsOf } from "../../../src/tools/vite/GameDescription.ts"
 import { redirect } from "../../../src/tools/vite/GameImports.ts"
+import { split } from "../../../src/tools/vite/PlainExports.ts"
 
 const Even = Schema.Int.pipe(Schema.filter((n) => n % 2 === 0 || "must be even"))
 const gameOf = (State: object, first: unknown, more: object = {}): AnyGame =>
@@ -90,11 +91,20 @@ describe("a description", () => {
 
 describe("a page's import of the game", () => {
   const redirected = (code: string): Promise<string | null> =>
-    redirect(code, parseAst(code), async (name) => name === "./game.ts", (name) => `described:${name}`)
+    redirect(
+      code,
+      parseAst(code),
+      async (name) => name === "./game.ts",
+      (name, isUsed) => `${isUsed ? "value" : "described"}:${name}`
+    )
 
   it.each([
     [`import game from "./game.ts"\nconnect({ game, name: game.name })`, `import game from "described:default"`],
-    [`import { Taps as T } from "./game.ts"\nconnect({ game: T })`, `import T from "described:Taps"`]
+    [`import { Taps as T } from "./game.ts"\nconnect({ game: T })`, `import T from "described:Taps"`],
+    [
+      `import game, { target } from "./game.ts"\nconnect({ game }); show(target)`,
+      `import game from "described:default";\nimport target from "value:target"`
+    ]
   ])("gets the description in %s", async (code, expected) => {
     const result = (await redirected(code))!
     assert.include(result, expected)
@@ -105,10 +115,48 @@ describe("a page's import of the game", () => {
     `import game from "./game.ts"\nconnect({ game }); game.view(state)`,
     `import game from "./game.ts"\nexport default game`,
     `import game from "./game.ts"\nrunNode(game)`,
-    `import game, { target } from "./game.ts"\nconnect({ game }); show(target)`,
+    `import game, { target } from "./game.ts"\nshow(game.view(target))`,
     `import * as all from "./game.ts"\nconnect({ game: all })`,
     `import game from "./game.ts"\nimport "hostless/testkit"\nplay({ game })`
   ])("gets the whole file in %s", async (code) => assert.isNull(await redirected(code)))
+})
+
+describe("the plain exports of a game's file", () => {
+  const splitOf = (code: string) => split(code, parseAst(code), "plain")
+  const moduleOf = (code: string): string => `data:text/javascript,${encodeURIComponent(code)}`
+
+  it("load without the rest, which shares them", async () => {
+    const { names, plain, rest } = splitOf(`const size = 4, kind = { edge: "wall" }
+      export const field = { width: 2 * size, kind }
+      export function around(x) { return Math.abs(x) % field.width }
+      globalThis.rulesAreLoaded = true
+      export default Object.freeze({ kind, field })`)!
+    assert.deepStrictEqual(names, ["field", "around"])
+    const helpers = await import(moduleOf(plain))
+    assert.deepStrictEqual([helpers.around(-9), "rulesAreLoaded" in globalThis], [1, false])
+    const whole = await import(moduleOf(rest.replace(`"plain"`, JSON.stringify(moduleOf(plain)))))
+    Reflect.deleteProperty(globalThis, "rulesAreLoaded")
+    assert.deepStrictEqual(Object.keys(whole).sort(), ["around", "default", "field"])
+    assert.strictEqual(whole.default.kind, helpers.field.kind)
+  })
+
+  it.each([
+    `export const deck = makeDeck()`,
+    `export const names = new Map()`,
+    `export let score = 0`,
+    `let calls = 0; export const count = () => calls`,
+    `import { z } from "zod"; export const isCard = (value) => z.int().safeParse(value).success`,
+    `const State = struct(); const shape = () => State; export const fields = { shape }`,
+    `export const cards = []; const ace = register(cards)`,
+    `export const cards = ["joker"]; const add = (card) => cards.push(card); const ace = add("ace")`,
+    `export const sizes = { small: 1 }; const all = Object.assign(sizes, more)`,
+    `export const sizes = { small: { x: 1 } }; const x = sizes.small.x++`,
+    `export const sizes = { small: 1 }; complete(sizes)`,
+    `try { var limit = read() } catch {}; export const isLarge = (n) => n > limit`,
+    `export const { x } = { x: 1 }`,
+    `export { target } from "./settings.ts"`,
+    `export default function setup() {}`
+  ])("do not include %s", (code) => assert.isNull(splitOf(code)))
 })
 
 it("connects without importing Effect", async () => {

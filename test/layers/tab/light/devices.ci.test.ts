@@ -61,3 +61,13 @@ it("a light client loads the engine after its first view, retries, and takes ove
     await classroom.act()
     await classroom.check({ mayLose: true })
   }))
+
+it.each([
+  ["have another version than the build", { version: 7 }, /than it had when the site was built/],
+  ["cannot be prepared", { prepare: () => Promise.reject(new Error("no physics")) }, /prepare failed.*no physics/]
+])("a founder whose rules %s stops, and says so", (_, change, message) =>
+  inClassroom({}, async (classroom) => {
+    const founder = classroom.open()
+    founder.tab.load = loaderOf(async () => tickEngine, async () => ({ ...classroom.game, ...change }))
+    await classroom.until("the founder stops", () => message.test(String(founder)))
+  }))

@@ -21,7 +21,7 @@ describe.skipIf(findChromium() === null)("a published site (skipped without Chro
     const link = await startGame(ada)
     const seat = await join(ada, "Ada")
 
-    await publish("x + dx,", "x + 2 * dx,")
+    await publish("x + player.dx,", "x + 2 * player.dx,")
     const [bo] = await Promise.all([open(link), ada.waitForEvent("domcontentloaded")])
     await until(ada, (shown, own) => shown.seat === own, seat)
     await entered(bo)

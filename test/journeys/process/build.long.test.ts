@@ -35,7 +35,7 @@ test("warns that private views hide nothing", async () => {
   const out = temporaryDirectory()
   const { code, stderr } = await run([
     "build",
-    gameFile(ledger.replace("view: (state) => state", secret)),
+    gameFile(ledger.replace("version: 1", secret)),
     "--out",
     out
   ])

@@ -32,6 +32,11 @@ export const hasTrystero = (): boolean => existsSync(fileOf("bench/trystero/node
 
 const pageWith = (script: string): string => `<!doctype html><script type="module" src="./${script}"></script>`
 
+/** As in the templates. */
+const viteConfig = `import { hostless } from "hostless/vite"
+export default { plugins: [hostless({ game: "./game.js" })] }
+`
+
 const writeGame = (project: string, site: string, { checkout = fileOf(""), rate, settings }: Plan): void => {
   if (!existsSync(join(checkout, "dist/tab"))) throw new Error(`${checkout} is not a built clone of hostless.`)
   mkdirSync(join(project, "node_modules"), { recursive: true })
@@ -42,6 +47,7 @@ const writeGame = (project: string, site: string, { checkout = fileOf(""), rate,
   cpSync(fileOf("bench/tabs/page.ts"), join(project, "page.ts"))
   cpSync(fileOf(`bench/tabs/${rate === 0 ? "idle" : "game"}.js`), join(project, "game.js"))
   writeFileSync(join(project, "rate.js"), `export const rate = ${rate}\n`)
+  writeFileSync(join(project, "vite.config.js"), viteConfig)
   writeFileSync(join(project, "index.html"), pageWith("page.ts"))
   writeFileSync(join(project, "package.json"), JSON.stringify({ type: "module", devDependencies: { vite: "*" } }))
   execFileSync(process.execPath, [resolve(checkout, "bin/hostless.js"), "build", "./game.js", "--out", site], {

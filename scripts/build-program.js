@@ -17,7 +17,7 @@ const help = `Usage: node scripts/build-program.js DIRECTORY [program] [studies]
 
 const root = resolve(import.meta.dirname, "..")
 const addon = "node-datachannel"
-/** SQLite loads its WebAssembly from next to its own file. Only the storage threads and the conversion import it. */
+/** SQLite loads its WebAssembly from next to its own file. Only Raft's storage thread and the conversion import it. */
 const externals = ["@parcel/watcher", addon, "node-sqlite3-wasm", "pg-native"]
 
 /**

@@ -7,12 +7,13 @@
  * the whole file. So every checkpoint clears the middle of the pages that it has written. The write-ahead log still names
  * those pages after a crash, so the first checkpoint after it makes up for one that was cut short.
  */
-import sqlite, { type Database, type JSValue, type Statement } from "node-sqlite3-wasm"
 import * as Fs from "node:fs"
 import { dirname } from "node:path"
+import { DatabaseSync, type SQLInputValue, type StatementSync } from "node:sqlite"
+import type { SqlValue } from "../../../core/storage/Sql.ts"
 import { damageIn, pageBytes, pagesIn } from "./WriteAheadLog.ts"
 
-export type Values = ReadonlyArray<JSValue>
+export type Values = ReadonlyArray<SqlValue | boolean>
 
 /** The file cannot be used until somebody acts. The message is complete. */
 export class Refusal extends Error {}
@@ -26,12 +27,16 @@ const checkpointAfterBytes = 4 * 1024 * 1024
 const commitsPerSizeCheck = 16
 
 const pragmas = [
-  // Without this, the write-ahead log needs shared memory, which the driver does not support.
+  // Without this, the write-ahead log needs shared memory, and a third file for it.
   "locking_mode = exclusive",
   `page_size = ${pageBytes}`,
   "journal_mode = wal",
   "synchronous = full",
+  // On macOS, an ordinary sync leaves the data in the drive's cache.
+  "fullfsync = on",
   "secure_delete = on",
+  // Temporary files would hold copies of rows, and need a writable directory.
+  "temp_store = memory",
   "wal_autocheckpoint = 0",
   `journal_size_limit = ${checkpointAfterBytes / 2}`,
   // Other pages begin with a page number. Below this limit, none can be taken for a page of rows.
@@ -52,12 +57,18 @@ const syncDirectoryOf = (file: string): void => {
   if (process.platform !== "win32") withFile(dirname(file), "r", Fs.fsyncSync)
 }
 
-const connect = (file: string): Database => {
-  // A killed process leaves the driver's lock behind.
+/**
+ * The owner's lock excludes other servers. SQLite's own would add nothing: some volumes lack such locks, and POSIX drops
+ * them whenever this module closes a handle of its own. With `psow=0`, no write shares a sector with an earlier commit.
+ */
+const parameters = `vfs=${process.platform === "win32" ? "win32" : "unix"}-none&psow=0`
+
+const connect = (file: string): DatabaseSync => {
+  // The driver of earlier releases leaves its lock behind when it is killed.
   Fs.rmSync(`${file}.lock`, { recursive: true, force: true })
   // The driver would create files that everybody can read.
   for (const path of [file, `${file}-wal`]) withFile(path, "a", () => {})
-  return new sqlite.Database(file)
+  return new DatabaseSync(`file:${encodeURIComponent(file)}?${parameters}`)
 }
 
 /** Builds the file under another name, so that it never exists half-made. */
@@ -66,10 +77,10 @@ const create = (file: string, format: number, schema: string): void => {
   for (const path of [next, `${next}-journal`, `${next}-wal`]) Fs.rmSync(path, { force: true })
   const db = connect(next)
   try {
-    for (const pragma of pragmas) db.all(`pragma ${pragma}`)
+    for (const pragma of pragmas) db.exec(`pragma ${pragma}`)
     db.exec(`begin; pragma application_id = ${applicationId}; pragma user_version = ${format}; ${schema}; commit`)
     // Closing would also checkpoint, but would not report a disk error.
-    db.all("pragma wal_checkpoint(truncate)")
+    db.exec("pragma wal_checkpoint(truncate)")
   } finally {
     db.close()
   }
@@ -115,7 +126,7 @@ const clearUnusedSpace = (database: number, pages: Iterable<number>): void => {
   Fs.fsyncSync(database)
 }
 
-/** The driver reports every failure of the disk with the same words, so this repeats it to learn the cause. */
+/** SQLite reports most failures of the disk with the same words, so this repeats it to learn the cause. */
 const diskProblemOf = (file: string): string | null => {
   const path = `${file}.probe`
   try {
@@ -139,11 +150,15 @@ export const problemOf = (file: string, error: unknown): string => {
   return `Cannot use ${file}: ${cause ?? message}.`
 }
 
+/** The driver binds every number as a float, and sums of floats would round the ids of rows. */
+const bound = (value: Values[number]): SQLInputValue =>
+  typeof value === "boolean" || Number.isSafeInteger(value) ? BigInt(value as boolean | number) : value
+
 export class SqliteFile {
   /** The format that the file has. */
   readonly format: number
-  private readonly db: Database
-  private readonly statements = new Map<string, Statement>()
+  private readonly db: DatabaseSync
+  private readonly statements = new Map<string, StatementSync>()
   private commits = 0
   /** The pages of a checkpoint that has failed, which the log may no longer name. */
   private readonly uncleared = new Set<number>()
@@ -157,22 +172,23 @@ export class SqliteFile {
     checkHeader(path)
     checkLog(`${path}-wal`)
     this.db = connect(path)
-    this.db.all(`pragma ${pragmas[0]}`)
-    this.format = this.db.get("pragma user_version")!["user_version"] as number
+    this.db.exec(`pragma ${pragmas[0]}`)
+    this.format = this.db.prepare("pragma user_version").get()!["user_version"] as number
   }
 
   prepare(): void {
-    for (const pragma of pragmas) this.db.all(`pragma ${pragma}`)
+    for (const pragma of pragmas) this.db.exec(`pragma ${pragma}`)
     syncDirectoryOf(this.path)
   }
 
   all<Row>(sql: string, values: Values = []): Array<Row> {
-    return this.using(sql, (statement) => statement.all(values as Array<JSValue>) as Array<Row>)
+    return this.statementOf(sql, false).all(...values.map(bound)) as Array<Row>
   }
 
   /** Returns the id of the last row that was inserted. */
   run(sql: string, values: Values = []): number {
-    return this.using(sql, (statement) => Number(statement.run(values as Array<JSValue>).lastInsertRowid))
+    // The driver refuses to return a row's id as a number if it is above 2 ** 53.
+    return Number(this.statementOf(sql, true).run(...values.map(bound)).lastInsertRowid)
   }
 
   /** On return, the changes are synced. After an error there are none. */
@@ -184,7 +200,7 @@ export class SqliteFile {
       this.commits++
       return result
     } finally {
-      if (this.db.inTransaction) this.db.exec("rollback")
+      if (this.db.isTransaction) this.db.exec("rollback")
     }
   }
 
@@ -198,7 +214,7 @@ export class SqliteFile {
   /** Moves the write-ahead log into the database. The next commit reuses the log. */
   checkpoint(): void {
     for (const page of withFile(`${this.path}-wal`, "r", pagesIn)) this.uncleared.add(page)
-    this.db.all("pragma wal_checkpoint(full)")
+    this.db.exec("pragma wal_checkpoint(full)")
     withFile(this.path, "r+", (database) => clearUnusedSpace(database, this.uncleared))
     this.uncleared.clear()
   }
@@ -207,29 +223,20 @@ export class SqliteFile {
   scrub(): void {
     this.checkpoint()
     // The cached pages still have their copies, and would write them again.
-    this.db.all("pragma shrink_memory")
-    this.db.all("pragma wal_checkpoint(truncate)")
+    this.db.exec("pragma shrink_memory")
+    this.db.exec("pragma wal_checkpoint(truncate)")
     withFile(`${this.path}-wal`, "r+", Fs.fsyncSync)
   }
 
   /** Closing moves the write-ahead log into the database, so call `scrub` first. */
   close(): void {
-    for (const statement of this.statements.values()) statement.finalize()
     this.db.close()
   }
 
-  private using<A>(sql: string, use: (statement: Statement) => A): A {
+  private statementOf(sql: string, readBigInts: boolean): StatementSync {
     const statement = this.statements.get(sql) ?? this.db.prepare(sql)
     this.statements.set(sql, statement)
-    try {
-      return use(statement)
-    } catch (error) {
-      // A statement that has failed keeps reporting its error, also when it is finalised.
-      this.statements.delete(sql)
-      try {
-        statement.finalize()
-      } catch { /* It is finalised nonetheless. */ }
-      throw error
-    }
+    statement.setReadBigInts(readBigInts)
+    return statement
   }
 }

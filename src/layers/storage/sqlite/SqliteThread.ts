@@ -8,7 +8,6 @@ import { formats, tooNew } from "../../../protocol/StoredFormat.ts"
 import { ClusterStorageError } from "../../../services/cluster/ClusterStorage.ts"
 import { apart } from "../../../services/node/Supervisor.ts"
 import * as DirectoryLock from "../../network/identity/DirectoryLock.ts"
-import { isMissing } from "../../network/sockets/Missing.ts"
 import * as Lane from "../Lane.ts"
 import { readersOf, refused } from "../StoredForms.ts"
 import type { Operations } from "./SqliteOperations.ts"
@@ -38,7 +37,6 @@ export type Ask = <Name extends keyof Operations>(
 ) => Effect.Effect<ReturnType<Operations[Name]>, ClusterStorageError>
 
 const built = fileURLToPath(new URL("./sqliteThreadMain.js", import.meta.url))
-const driver = "node-sqlite3-wasm"
 /** How long shutdown waits for a thread whose disk hangs. */
 const closeMs = 5_000
 /** The most requests that the thread holds at once. */
@@ -76,12 +74,7 @@ const askerOf = (worker: Worker, file: string): Ask => {
         ? Effect.succeed(answer.value as never)
         : Effect.fail(new ClusterStorageError({ reason: "away", detail: answer.problem }))
     ))
-  worker.on("error", (error: Error) =>
-    fail(
-      isMissing(error, driver)
-        ? `Storing rooms in ${file} needs SQLite. Run "npm install ${driver}".`
-        : `The storage thread for ${file} failed (${error.message}).`
-    ))
+  worker.on("error", (error: Error) => fail(`The storage thread for ${file} failed (${error.message}).`))
   worker.on("exit", () => fail(`The storage thread for ${file} has exited.`))
   return (name: keyof Operations, ...values: ReadonlyArray<unknown>) =>
     inTurn<never, ClusterStorageError>((resume) => {

@@ -18,14 +18,19 @@ export const pagesIn = (log: number): ReadonlySet<number> => {
   return pages
 }
 
-/** Whether the `parts` lead from one stored checksum to the other. The driver writes little-endian logs on every machine. */
-const follows = (before: Buffer, parts: ReadonlyArray<Buffer>, after: Buffer): boolean => {
+/** The first word of a log whose checksums read it as big-endian words. */
+const bigEndianMagic = 0x377f0683
+
+/** Whether the `parts` of a log lead from one stored checksum to the other. */
+const follows = (log: Buffer, before: Buffer, parts: ReadonlyArray<Buffer>, after: Buffer): boolean => {
+  const isBigEndian = log.readUInt32BE(0) === bigEndianMagic
+  const wordOf = (part: Buffer, at: number): number => isBigEndian ? part.readUInt32BE(at) : part.readUInt32LE(at)
   let first = before.readUInt32BE(0)
   let second = before.readUInt32BE(4)
   for (const part of parts) {
     for (let at = 0; at < part.length; at += 8) {
-      first = first + part.readUInt32LE(at) + second >>> 0
-      second = second + part.readUInt32LE(at + 4) + first >>> 0
+      first = first + wordOf(part, at) + second >>> 0
+      second = second + wordOf(part, at + 4) + first >>> 0
     }
   }
   return first === after.readUInt32BE(0) && second === after.readUInt32BE(4)
@@ -37,7 +42,7 @@ const follows = (before: Buffer, parts: ReadonlyArray<Buffer>, after: Buffer): b
  */
 export const damageIn = (log: Buffer): number | null => {
   if (log.length < logHeaderBytes) return null
-  const hasHeader = follows(Buffer.alloc(8), [log.subarray(0, 24)], log.subarray(24))
+  const hasHeader = follows(log, Buffer.alloc(8), [log.subarray(0, 24)], log.subarray(24))
   let invalidAt = hasHeader ? null : 0
   let commits = 0
   let sum = log.subarray(24)
@@ -47,7 +52,7 @@ export const damageIn = (log: Buffer): number | null => {
     const page = log.subarray(at + frameHeaderBytes, at + frameBytes)
     // Frames from before the last checkpoint have another salt.
     const isCurrent = !hasHeader || header.subarray(8, 16).equals(log.subarray(16, 24))
-    const isValid = isCurrent && follows(sum, [header.subarray(0, 8), page], header.subarray(16))
+    const isValid = isCurrent && follows(log, sum, [header.subarray(0, 8), page], header.subarray(16))
     if (!isValid) invalidAt ??= at
     // SQLite may repeat a transaction's last frame to fill a sector.
     else if (invalidAt !== null && header.readUInt32BE(4) !== 0 && !page.equals(lastPage)) commits++

@@ -1,9 +1,10 @@
 /** The embedded storage's file: ownership, damage, crashes, a full disk, erasure and retention. */
 import { Clock, Effect, Layer } from "effect"
 import sqlite from "node-sqlite3-wasm"
+import { execFileSync } from "node:child_process"
 import * as Fs from "node:fs"
 import { dirname, join } from "node:path"
-import { assert, describe, it } from "vitest"
+import { assert, beforeAll, describe, inject, it, vi } from "vitest"
 import * as ClusterStorageSqlite from "../../../../src/layers/storage/sqlite/ClusterStorageSqlite.ts"
 import { encodeBody } from "../../../../src/protocol/Frame.ts"
 import { RoomId } from "../../../../src/protocol/Ids.ts"
@@ -14,6 +15,13 @@ import { children } from "../../../setup/children.ts"
 import { dice, group, journalOf, listingOf, open, rowOf, run, takeOver } from "../journals.ts"
 
 const child = children()
+
+const library = join(inject("scratch"), "faultyDisk.so")
+beforeAll(() => {
+  execFileSync("gcc", ["-shared", "-fPIC", "-o", library, join(import.meta.dirname, "faultyDisk.c")])
+  vi.stubEnv("FAULTY_DISK_LIBRARY", library)
+  vi.stubEnv("FAULTY_DISK_THREAD", child("sqliteThread"))
+})
 
 const place = (thread: "sqliteFaultyThread" | "sqliteThread" = "sqliteThread") => {
   const home = temporaryDirectory()
@@ -27,7 +35,7 @@ const place = (thread: "sqliteFaultyThread" | "sqliteThread" = "sqliteThread") =
     layerAt,
     layer: layerAt(file),
     bytes: (): Buffer => Buffer.concat(files().map((path) => Fs.readFileSync(path))),
-    /** See `faultyThread.ts`. */
+    /** See `faultyDisk.c`. */
     set: (name: string, value: number | null): void =>
       value === null ? Fs.rmSync(join(home, name)) : Fs.writeFileSync(join(home, name), `${value}`)
   }
@@ -85,6 +93,40 @@ describe("the embedded storage's file", () => {
     await (await open(layerOf("chess"))).close()
     assert.include(await refusalOf(layerOf("go")), `the game "chess", not of "go"`)
     await (await open(layerOf("chess"))).close()
+  })
+
+  it("opens in a directory whose name has the special characters of a URL", async () => {
+    const { home, layerAt } = place()
+    const file = join(home, "50% #1?é", "rooms.sqlite")
+    const storage = await open(layerAt(file))
+    await run(storage.append(group, [rowOf("a", await takeOver(storage), 1, true, "white wins")]))
+    await storage.close()
+    assert.include(Fs.readFileSync(file, "latin1"), "white wins")
+  })
+
+  it("keeps the rows of a room apart after millions of other rooms", async () => {
+    const { file, layer } = place()
+    const first = await open(layer)
+    const epoch = await takeOver(first)
+    await first.close()
+    change("insert into rooms (id, shard_group, room) values (100000000, 'other', 'last')")(file)
+    const storage = await open(layer)
+    const rows = [1, 2, 3].map((seq) => rowOf("a", epoch, seq, seq === 1))
+    await run(storage.append(group, rows))
+    assert.deepEqual(await journalOf(storage, "a"), rows)
+  })
+
+  it("continues the write-ahead log that the WebAssembly driver of earlier releases has left", async () => {
+    const { file, layer, layerAt } = place()
+    const first = await open(layer)
+    await takeOver(first)
+    await first.close()
+    const earlier = new sqlite.Database(file)
+    earlier.exec("pragma locking_mode = exclusive; update registry set json = json_set(json, '$.joined', 41)")
+    const left = join(temporaryDirectory(), "data")
+    Fs.cpSync(dirname(file), left, { recursive: true })
+    earlier.close()
+    assert.equal((await run((await open(layerAt(join(left, "rooms.sqlite")))).registry)).joined, 41)
   })
 
   it("tells a damaged write-ahead log from a torn last write", async () => {

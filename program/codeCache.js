@@ -82,7 +82,8 @@ export const runCached = (file, cacheFile, isServer = false, beforeRequire = () 
     filename: file,
     cachedData: isIntact ? data.subarray(stageBytes) : undefined
   })
-  const completed = isIntact && !script.cachedDataRejected ? data[0] ?? 0 : 0
+  let isStored = isIntact && !script.cachedDataRejected
+  const completed = isStored ? data[0] ?? 0 : 0
   // An idle node may never collect its garbage, and these are megabytes.
   for (const { buffer } of [source, stored]) if (buffer instanceof ArrayBuffer && buffer.resizable) buffer.resize(0)
   // Chunks that the bundle loads on demand require it in turn.
@@ -90,6 +91,7 @@ export const runCached = (file, cacheFile, isServer = false, beforeRequire = () 
   script.runInThisContext()(bundle.exports, Object.assign(requiring, require), bundle, file, dirname(file))
 
   const store = (/** @type {number} */ stages) => {
+    isStored = true
     try {
       mkdirSync(dirname(cacheFile), { recursive: true })
       accessSync(dirname(cacheFile), constants.W_OK)
@@ -103,4 +105,6 @@ export const runCached = (file, cacheFile, isServer = false, beforeRequire = () 
   }
   const dueMs = isServer ? stagesMs.slice(0, 1) : stagesMs
   dueMs.forEach((ms, stage) => stage < completed || setTimeout(store, ms, stage + 1).unref())
+  // Even the top level alone spares the parser's memory. An image is prepared in this way, with `--help`.
+  process.once("exit", () => isStored || store(0))
 }

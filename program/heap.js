@@ -2,8 +2,9 @@
  * Sizes a server's heap by its load. V8 lets the young generation grow to its maximum during start-up, and lets garbage
  * pile up to several times the live data. A fixed small heap, however, would cost a large world much CPU time.
  */
-import { constants, PerformanceObserver } from "node:perf_hooks"
-import { getHeapSpaceStatistics } from "node:v8"
+import { constants, eventLoopUtilization, PerformanceObserver } from "node:perf_hooks"
+import { getHeapSpaceStatistics, getHeapStatistics, setFlagsFromString } from "node:v8"
+import { runInNewContext } from "node:vm"
 import { setFlag } from "./v8.js"
 
 /** The code cache is written before then, because it is valid only with the flags that a process starts with. */
@@ -18,6 +19,12 @@ const apartMsMin = 10_000
 const apartMsMax = 40_000
 /** The collections during start-up say nothing about the load. */
 const settledMs = 10_000
+
+/** Compacting a larger heap would pause the server for too long. */
+const compactedBytesMax = 100e6
+/** The server has work once its CPU time exceeds this share of a core by `excessMsMax`. */
+const idleShare = 0.03
+const excessMsMax = 1_000
 
 const youngBytes = () => getHeapSpaceStatistics().find((space) => space.space_name === "new_space")?.space_size ?? 0
 
@@ -55,10 +62,45 @@ const oldSizer = () => {
   }
 }
 
+const cpuMs = () => {
+  const { system, user } = process.cpuUsage()
+  return (system + user) / 1_000
+}
+
+/** Frees what the start has left behind, in the first second in which the server is idle. V8 would keep those pages. */
+const compactWhenIdle = (secondsLeft = 60) => {
+  const before = eventLoopUtilization()
+  const decide = () => {
+    if (secondsLeft === 0 || getHeapStatistics().used_heap_size > compactedBytesMax) return
+    if (eventLoopUtilization(before).utilization > 0.1) return compactWhenIdle(secondsLeft - 1)
+    setFlagsFromString("--expose-gc")
+    const collect = runInNewContext("gc")
+    setFlagsFromString("--no-expose-gc")
+    collect({ type: "major", execution: "sync", flavor: "last-resort" })
+  }
+  setTimeout(decide, 1_000).unref()
+}
+
+/** Returns a function to call after each collection. It ends the efficiency mode for good once the server has work. */
+const loadDetector = () => {
+  let excessMs = 0
+  let last = { atMs: performance.now(), cpuMs: cpuMs() }
+  return () => {
+    if (excessMs > excessMsMax) return
+    const now = { atMs: performance.now(), cpuMs: cpuMs() }
+    excessMs = Math.max(0, excessMs + now.cpuMs - last.cpuMs - idleShare * (now.atMs - last.atMs))
+    last = now
+    if (excessMs > excessMsMax) setFlag("--no-efficiency-mode")
+  }
+}
+
 const watch = () => {
+  compactWhenIdle()
+  const detectLoad = loadDetector()
   const afterYoung = youngSizer()
   const afterOld = oldSizer()
   new PerformanceObserver((list) => {
+    detectLoad()
     for (const entry of list.getEntries()) {
       const { flags, kind } = Reflect.get(entry, "detail")
       if (flags & constants.NODE_PERFORMANCE_GC_FLAGS_FORCED) continue
@@ -67,6 +109,12 @@ const watch = () => {
     }
   }).observe({ entryTypes: ["gc"] })
 }
+
+/**
+ * Call it before the program is loaded. In its efficiency mode, V8 optimises later and mostly on the main thread. That spares
+ * a quiet server the memory of the compilers' threads.
+ */
+export const startEfficiently = () => setFlag("--efficiency-mode")
 
 /** Call it once the program is loaded. */
 export const sizeHeapByLoad = () => void setTimeout(watch, startMs).unref()

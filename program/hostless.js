@@ -7,7 +7,7 @@ import module from "node:module"
 import { basename, dirname, join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { runCached } from "./codeCache.js"
-import { sizeHeapByLoad } from "./heap.js"
+import { sizeHeapByLoad, startEfficiently } from "./heap.js"
 import { gameFile, problemWith, withGameInPlace } from "./own.js"
 import { runStudy, studyOf } from "./studies.js"
 import "./v8.js"
@@ -22,13 +22,15 @@ const isOverview = args.length === 0 || (args.length === 1 && ["--help", "-h", "
 /** Cached code starts faster and spares the parser's 30 MB, but has no source map. */
 const isCached = (args[0] === "play" || isServer) && !process.sourceMapsEnabled
 
-const waitingChunks = new Set(["node", "peer", "server"])
+const waitingChunks = new Set(["builtIn", "node", "peer", "server"])
 
 /** Runs one of the program's chunks from the code cache, unless it is another file or has run. @param {string} directory @param {string} chunk */
 const runChunk = (directory, chunk) => {
   const file = join(directory, `${chunk}.cjs`)
   if (!waitingChunks.delete(chunk) || file in module.createRequire(file).cache) return
-  const cacheFile = join(directory, `../../.cache/${chunk}-${process.version}-${process.arch}.bin`)
+  // A cache holds the functions that have run, and a server runs others than a player's node.
+  const name = `${isServer ? "serve" : "play"}-${chunk}-${process.version}-${process.arch}`
+  const cacheFile = join(directory, `../../.cache/${name}.bin`)
   runCached(file, cacheFile, isServer, (path) => runChunk(directory, basename(path, ".cjs")))
 }
 
@@ -58,6 +60,7 @@ const runProgram = async (own) => {
   } else {
     // By default, `serve` runs a built-in game among peers. If its options choose otherwise, it loads the other chunk too.
     const isPeer = args[0] === "play" || (args[0] === "serve" && own === null)
+    if (isServer && !isPeer) startEfficiently()
     for (const chunk of isCached ? ["node", isPeer ? "peer" : "server"] : []) runChunk(dirname(main), chunk)
     module.createRequire(main)(main)
     if (isServer) sizeHeapByLoad()

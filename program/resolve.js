@@ -3,35 +3,51 @@ import { readFileSync } from "node:fs"
 import { createRequire } from "node:module"
 import { pathToFileURL } from "node:url"
 
-/** The names that the program exports for each library. @type {Readonly<Record<string, ReadonlyArray<string>>>} */
+/**
+ * The program's copies of libraries. A module gets `part` if that has all the names that it imports. Otherwise it gets `whole`,
+ * or the project's own copy if that is null.
+ * @type {Readonly<Record<string, { part: object | null, whole: (() => object) | null }>>}
+ */
 let provided = {}
 
 /** The modules of a server's built file, by URL. @type {ReadonlyMap<string, string>} */
 let embedded = new Map()
 
-/** @param {typeof provided} names @param {typeof embedded} modules */
-export const initialize = (names, modules) => {
-  provided = names
+/** @param {typeof provided} libraries @param {typeof embedded} modules */
+export const initialize = (libraries, modules) => {
+  provided = libraries
   embedded = modules
 }
 
 /** @param {string} url */
 const embeddedAt = (url) => embedded.get(url.replace(/\?.*/, ""))
 
-/** Whether a module imports nothing of `effect` that the program lacks. @param {string} url */
-const isContent = (url) => {
+/** Whether a module imports nothing of a library that `part` lacks. @param {string} url @param {string} library @param {object} part */
+const isContent = (url, library, part) => {
   const text = embeddedAt(url) ?? readFileSync(new URL(url), "utf8")
-  const lists = [...text.matchAll(/\bimport\s*\{([^}]*)\}\s*from\s*["']effect["']/g)].map(([, list]) => list)
-  const names = lists.join().split(",").flatMap((part) => /[\w$]+/.exec(part) ?? [])
-  return lists.length === text.match(/["'`]effect["'`]/g)?.length &&
-    names.every((one) => provided["effect"].includes(one))
+  const imports = new RegExp(String.raw`\bimport\s*\{([^}]*)\}\s*from\s*["']${library}["']`, "g")
+  const lists = [...text.matchAll(imports)].map(([, list]) => list)
+  const names = lists.join().split(",").flatMap((one) => /[\w$]+/.exec(one) ?? [])
+  return lists.length === text.match(new RegExp(`["'\`]${library}["'\`]`, "g"))?.length &&
+    names.every((name) => Object.hasOwn(part, name))
 }
 
-/** @param {string} library */
-const standIn = (library) => {
-  const names = provided[library]
+/** The copy of a library that a module gets, or undefined for the project's own. @param {string} url @param {string} library */
+const copyFor = (url, library) => {
+  const { part, whole } = provided[library]
+  return part !== null && isContent(url, library, part) ? part : whole?.()
+}
+
+/** The copies that have been imported. Their stand-ins find them here. @type {Array<object>} */
+const copies = []
+Reflect.set(globalThis, Symbol.for("hostless.libraries"), copies)
+
+/** The URL of a module with the same exports. @param {object} copy */
+const standIn = (copy) => {
+  if (!copies.includes(copy)) copies.push(copy)
+  const names = Object.keys(copy)
   const text = `const { ${names.map((name, at) => `${name}: $${at}`)} } = `
-    + `globalThis[Symbol.for("hostless.libraries")]["${library}"]\n`
+    + `globalThis[Symbol.for("hostless.libraries")][${copies.indexOf(copy)}]\n`
     + `export { ${names.map((name, at) => `$${at} as ${name}`)} }`
   return `data:text/javascript,${encodeURIComponent(text)}`
 }
@@ -44,8 +60,8 @@ export const resolve = (specifier, context, next) => {
   if (embeddedAt(specifier) !== undefined) return { url: specifier, format: "module", shortCircuit: true }
   const { conditions, parentURL = "" } = context
   const isProvided = Object.hasOwn(provided, specifier) && conditions.includes("import") && isOwn(parentURL)
-    && (specifier !== "effect" || isContent(parentURL))
-  if (isProvided) return { url: standIn(specifier), shortCircuit: true }
+  const copy = isProvided ? copyFor(parentURL, specifier) : undefined
+  if (copy !== undefined) return { url: standIn(copy), shortCircuit: true }
   // The imports of a reloaded module are reloaded too, except for packages.
   const again = /[?&](again=\d+)/.exec(parentURL)?.[1]
   // Some packages are made for bundlers, and have directories such as `boardgame.io/core` as their entry points.

@@ -9,6 +9,7 @@ import { readFileSync, rmSync, writeFileSync } from "node:fs"
 import { join, resolve } from "node:path"
 import { build } from "rolldown"
 import { licencesOf, packagesOf } from "./bundling.js"
+import { effectPatches } from "./effectPatches.js"
 
 const help = `Usage: node scripts/build-program.js DIRECTORY [program] [studies]
 
@@ -16,13 +17,14 @@ const help = `Usage: node scripts/build-program.js DIRECTORY [program] [studies]
   studies  the studies in bench/`
 
 const root = resolve(import.meta.dirname, "..")
+const encodings = "@exodus/bytes/encoding-browser.js"
 const addon = "node-datachannel"
 /** SQLite loads its WebAssembly from next to its own file. Only Raft's storage thread and the conversion import it. */
 const externals = ["@parcel/watcher", addon, "node-sqlite3-wasm", "pg-native"]
 
 /**
  * @param {string} dir
- * @param {import("rolldown").InputOptions} input
+ * @param {import("rolldown").InputOptions & { write?: boolean }} input
  * @param {import("rolldown").OutputOptions} [output]
  */
 const bundle = (dir, input, output = {}) =>
@@ -31,6 +33,8 @@ const bundle = (dir, input, output = {}) =>
     platform: "node",
     tsconfig: false,
     external: externals,
+    // Node has its own `TextDecoder`, so the program needs none of this package's tables.
+    resolve: { alias: { [encodings]: join(root, "node_modules", encodings.replace(/js$/, "browser.js")) } },
     // No external module is imported for its side effects alone.
     treeshake: { moduleSideEffects: (_, isExternal) => isExternal ? false : undefined },
     checks: { ineffectiveDynamicImport: false, pluginTimings: false },
@@ -75,25 +79,46 @@ const addonChunk = {
 }
 
 /**
- * Names the chunks that `program/codeCache.js` caches: `peer` for a node of a peer cluster, `server` for one with a storage, and
- * `node` for what both need. Other commands share them.
- * @returns {import("rolldown").CodeSplittingNameFunction}
+ * The modules that these ones load at once. The graph of imports would overstate them, since it leads through the packages'
+ * indexes to every module that any command uses. So this builds them, and sees what remains after tree-shaking.
+ * @param {ReadonlyArray<string>} entries paths in src
  */
-const cachedChunks = () => {
-  /** @type {ReadonlyArray<ReadonlySet<string>> | undefined} */
-  let sets
-  return (id, context) => {
-    const importedBy = (/** @type {ReadonlyArray<string>} */ ...entries) => {
-      const ids = new Set(
-        ["cli/CommandLine.ts", "host/Serve.ts", ...entries].map((one) => join(root, "src/programs", one))
-      )
-      for (const one of ids) context.getModuleInfo(one)?.importedIds.forEach((imported) => ids.add(imported))
-      return ids
-    }
-    sets ??= [importedBy("play/Play.ts"), importedBy("cluster/Running.ts")]
-    const [isOfPeer, isOfServer] = sets.map((ids) => ids.has(id))
-    return isOfPeer && isOfServer ? "node" : isOfPeer ? "peer" : isOfServer ? "server" : null
+const loadedBy = async (...entries) => {
+  const text = entries.map((entry, at) => `export * as _${at} from ${JSON.stringify(join(root, "src", entry))}`)
+  /** @type {import("rolldown").Plugin} */
+  const eager = {
+    name: "eager",
+    resolveId: (id, _, { kind }) => id === "\0all" ? id : kind === "dynamic-import" ? { id, external: true } : null,
+    load: { filter: { id: /all$/ }, handler: (id) => id === "\0all" ? text.join("\n") : null }
   }
+  const { output } = await bundle(
+    root,
+    { input: "\0all", plugins: [eager, effectPatches], write: false },
+    { sourcemap: false, minify: false }
+  )
+  return new Set(output[0].moduleIds)
+}
+
+/**
+ * The chunks that `program/codeCache.js` caches: `peer` for a node of a peer cluster, `server` for one with a storage, `node` for
+ * what both need, and `builtIn` for the built-in games. Other commands share them.
+ */
+const cachedChunks = ["node", "peer", "server", "builtIn"]
+
+/** @returns {Promise<Array<import("rolldown").CodeSplittingGroup>>} */
+const cachedGroups = async () => {
+  const serve = ["programs/cli/CommandLine.ts", "programs/host/Serve.ts", "entries/GamesApi.ts"]
+  const [peer, server, builtIn] = await Promise.all([
+    loadedBy(...serve, "programs/play/Play.ts", "layers/node/LanNode.ts", "programs/node/Desyncs.ts"),
+    loadedBy(...serve, "programs/cluster/Running.ts"),
+    loadedBy("showcase/games/BuiltIn.ts")
+  ])
+  const chunkOf = (/** @type {string} */ id) => {
+    const owners = Object.entries({ peer, server, builtIn }).filter(([, ids]) => ids.has(id))
+    return owners.length > 1 ? "node" : owners[0]?.[0]
+  }
+  // A group takes the dependencies of its modules along, unless an earlier one has them.
+  return cachedChunks.map((name) => ({ name, test: (id) => chunkOf(id) === name }))
 }
 
 /** `program/codeCache.js` can cache only a script, so the command is CommonJS. @param {string} dir */
@@ -102,20 +127,21 @@ const program = async (dir) => {
     dir,
     {
       input: {
+        games: "src/entries/games.ts",
         main: "src/programs/main.ts",
         overview: "src/programs/overview.ts",
         own: "src/programs/own.ts",
         simulation: "src/programs/measure/simulate/worker.ts"
       },
       external: externals.filter((name) => name !== addon),
-      plugins: [addonChunk]
+      plugins: [addonChunk, effectPatches]
     },
     {
       format: "cjs",
       strict: true,
       entryFileNames: "[name].cjs",
-      chunkFileNames: ({ name }) => ["node", "peer", "server"].includes(name) ? "[name].cjs" : "[name]-[hash].cjs",
-      codeSplitting: { groups: [{ name: cachedChunks() }] }
+      chunkFileNames: ({ name }) => cachedChunks.includes(name) ? "[name].cjs" : "[name]-[hash].cjs",
+      codeSplitting: { groups: await cachedGroups() }
     }
   )
   await bundle(dir, { input: "src/layers/consensus/raft/storageThreadMain.ts" })

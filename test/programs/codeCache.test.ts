@@ -65,3 +65,16 @@ test("a bundle's top level, which runs once, is not compiled to machine code", a
   assert.equal(stderr, "")
   assert.ok(Number.parseInt(stdout) < 500_000, `${stdout.trim()} bytes of machine code`)
 })
+
+test("a run that ends at once leaves a cache, which a longer run completes", async () => {
+  const { bundle, cache, start } = project()
+  const script = `import { runCached } from ${JSON.stringify(codeCache)}\nrunCached(...process.argv.slice(1))`
+  const startBriefly = () => promisify(execFile)(process.execPath, ["--input-type=module", "-e", script, bundle, cache])
+  await startBriefly()
+  const { ino } = statSync(cache)
+  const first = readFileSync(cache)
+  await startBriefly()
+  assert.equal(statSync(cache).ino, ino)
+  await start()
+  assert.notDeepEqual(readFileSync(cache), first)
+})

@@ -21,7 +21,6 @@ import { Replica } from "../../services/host/Replica.ts"
 import { RoomOrdering } from "../../services/host/RoomOrdering.ts"
 import { background, runner } from "../../services/node/Supervisor.ts"
 import { Sleeping } from "../../services/storage/Sleeping.ts"
-import { Rooms as CommittedRooms } from "../host/committed/Rooms.ts"
 import { Supervision } from "../host/faults/Supervision.ts"
 import { select } from "../network/queues/Select.ts"
 import * as Queueing from "./Queueing.ts"
@@ -173,7 +172,7 @@ export const make = Effect.fnUntraced(function*(
 })
 
 /** `isClosed` is true for a room that exists, but that the engine cannot load. */
-const makeOnNode = Effect.fnUntraced(function*(isClosed: (room: RoomId) => boolean) {
+export const makeOnNode = Effect.fnUntraced(function*(isClosed: (room: RoomId) => boolean) {
   const [client, election, server] = yield* Effect.all([GameClient, Election, GameServer])
   const replica = yield* Replica
   const sleeping = yield* Sleeping
@@ -215,9 +214,4 @@ const makeOnNode = Effect.fnUntraced(function*(isClosed: (room: RoomId) => boole
 export const layerTicking = Layer.scoped(
   RoomFinder,
   Effect.flatMap(RoomOrdering, ({ blocking }) => makeOnNode((room) => blocking.rooms.isClosed(room)))
-)
-
-export const layerCommitted = Layer.scoped(
-  RoomFinder,
-  Effect.flatMap(CommittedRooms, (rooms) => makeOnNode((room) => rooms.log()?.blocked.has(room) ?? false))
 )

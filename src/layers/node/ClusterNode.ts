@@ -43,10 +43,7 @@ import * as BeatChannelNone from "../network/health/BeatChannelNone.ts"
 import * as NodeIdentityFixed from "../network/identity/NodeIdentityFixed.ts"
 import * as NodeIdentityFresh from "../network/identity/NodeIdentityFresh.ts"
 import * as PeerLinksTcp from "../network/links/PeerLinksTcp.ts"
-import * as ClusterStoragePostgres from "../storage/postgres/ClusterStoragePostgres.ts"
-import * as PlayerDatabasePostgres from "../storage/postgres/PlayerDatabasePostgres.ts"
-import * as PostgresKeys from "../storage/postgres/PostgresKeys.ts"
-import * as ReplayDatabasePostgres from "../storage/replays/ReplayDatabasePostgres.ts"
+import type * as ClusterStoragePostgres from "../storage/postgres/ClusterStoragePostgres.ts"
 import * as ReplayDatabaseSqlite from "../storage/replays/ReplayDatabaseSqlite.ts"
 import * as EmbeddedStorage from "./EmbeddedStorage.ts"
 import { statesIn } from "./games/JournalStates.ts"
@@ -140,6 +137,8 @@ const selfOf = (options: Options & Pick<RunnerOptions, "undoVersion">, identity:
     PageServerHttp.layer({ ...options, port: options.httpPort })
   )
 
+const postgres = Effect.promise(() => import("./PostgresParts.ts"))
+
 type Storage = ReturnType<typeof ClusterStoragePostgres.layer | typeof EmbeddedStorage.layer>
 
 const storageOf = (
@@ -147,10 +146,11 @@ const storageOf = (
   bound: Place
 ): Layer.Layer<Layer.Layer.Success<Storage>, Layer.Layer.Error<Storage>, Layer.Layer.Context<Storage>> =>
   "url" in storage
-    ? ClusterStoragePostgres.layer(
-      storage,
-      (games) => OtherGames.check({ ...games, rooms: (name) => statesIn(games.rooms(name)) }, game.name, newGame)
-    )
+    ? Layer.unwrapEffect(Effect.map(postgres, ({ storageLayer }) =>
+      storageLayer(
+        storage,
+        (games) => OtherGames.check({ ...games, rooms: (name) => statesIn(games.rooms(name)) }, game.name, newGame)
+      )))
     : EmbeddedStorage.layer(storage, localOf(bound), newGame)
 
 /** A gateway beside a runner gets that runner's database from its context. */
@@ -159,7 +159,7 @@ const playersOf = ({ cluster = ClusterConfig.defaults.cluster, game, storage }: 
     game,
     cluster,
     Effect.fnUntraced(function*(need) {
-      if (storage !== undefined && "url" in storage) return yield* PlayerDatabasePostgres.make(storage.url)
+      if (storage !== undefined && "url" in storage) return yield* (yield* postgres).makePlayers(storage.url)
       return yield* new StartError({
         detail: `${need} cannot work on a gateway without the runners' database. Add --storage.`
       })
@@ -179,7 +179,9 @@ const warnIfForgetful = ({ name, remembers }: RunnerOptions["game"]) =>
 
 const replayDatabaseOf = ({ cluster = ClusterConfig.defaults.cluster, game, storage }: RunnerOptions) =>
   "url" in storage
-    ? ReplayDatabasePostgres.layer(storage.url, game.replays !== undefined)
+    ? Layer.unwrapEffect(
+      Effect.map(postgres, ({ replaysLayer }) => replaysLayer(storage.url, game.replays !== undefined))
+    )
     : ReplayDatabaseSqlite.layer(
       `${EmbeddedStorage.fileIn(storage.dataDir, game.name, cluster)}.replays`,
       game.replays !== undefined
@@ -277,7 +279,7 @@ const trustedKeysOf = ({ game, invitation, storage }: GatewayOptions) =>
       if ((yield* OwnLink) !== null) return yield* TrustedKeys
       if (storage !== undefined) {
         const { cluster } = yield* ClusterConfig
-        return yield* TrustedKeysStored.make(yield* PostgresKeys.open(storage.url, `${game.name}/${cluster}`))
+        return yield* TrustedKeysStored.make(yield* (yield* postgres).openKeys(storage.url, `${game.name}/${cluster}`))
       }
       return invitation !== undefined ? null : yield* new StartError({
         detail: "Runners link only with a gateway that proves itself. Give gatewayLayer their storage: { url }, "

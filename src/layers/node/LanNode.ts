@@ -38,7 +38,8 @@ import * as NodeIdentityFresh from "../network/identity/NodeIdentityFresh.ts"
 import * as NodeIdentityKept from "../network/identity/NodeIdentityKept.ts"
 import { expandHome } from "../network/identity/UserPath.ts"
 import * as JournalFiles from "../storage/journal/JournalFiles.ts"
-import * as JournalOver from "../storage/journal/JournalOver.ts"
+import type * as JournalOver from "../storage/journal/JournalOver.ts"
+import { usualKeep } from "../storage/journal/Keep.ts"
 import { limitsOf } from "./NodeLimits.ts"
 import * as NodeTransport from "./NodeTransport.ts"
 import * as PairFile from "./PairFile.ts"
@@ -195,7 +196,7 @@ const journalOf = ({ dataDir, game, journal }: Options) =>
       JournalFiles.layer({ ...journal, directory: JournalFiles.within(dataDir) }),
       // A committed game may have used this directory before.
       Layer.scopedDiscard(
-        AsideRetention.retain(join(expandHome(dataDir), "raft"), journal?.keep ?? JournalOver.usualKeep)
+        AsideRetention.retain(join(expandHome(dataDir), "raft"), journal?.keep ?? usualKeep)
       )
     )
 

@@ -6,6 +6,7 @@ import { usualPorts } from "../../protocol/Ports.ts"
 import * as StaticPlaces from "../network/discovery/StaticPlaces.ts"
 import { expandHome } from "../network/identity/UserPath.ts"
 import type * as DirectoryGames from "./games/DirectoryGames.ts"
+import { peerFolders } from "./games/PeerFolders.ts"
 import { StartError } from "./StartChecks.ts"
 
 const portsTried = 64
@@ -44,9 +45,6 @@ export interface DataDirectory {
   readonly game: string
   readonly cluster: string
 }
-
-/** The folders in which a peer keeps its journal, its sleeping rooms and a committed game's log. */
-const peerFolders = ["journal", "sleeping", "raft"]
 
 /** Whether a node of a peer cluster has stored rooms in this data directory. */
 const holdsPeerRooms = (dataDir: string): Effect.Effect<boolean, StartError> =>

@@ -4,13 +4,13 @@ import { Console, Effect, Option, Struct } from "effect"
 import { onLinkPort } from "../../layers/node/ServerStart.ts"
 import { warnIfKeyChanges } from "../../layers/node/StartChecks.ts"
 import type { Status } from "../../protocol/Status.ts"
-import { games } from "../../showcase/games/BuiltIn.ts"
 import * as ExitCode from "../cli/ExitCode.ts"
 import * as LogFile from "../cli/LogFile.ts"
 import * as Logging from "../cli/Logging.ts"
 import * as OptionChecks from "../cli/OptionChecks.ts"
 import { gameOf } from "../look/replay/Files.ts"
 import * as BackendToken from "../node/BackendToken.ts"
+import * as BuiltInGames from "../node/BuiltInGames.ts"
 import * as Hosting from "../node/Hosting.ts"
 import * as Invitations from "../node/Invitations.ts"
 import * as NodeOptions from "../node/NodeOptions.ts"
@@ -27,7 +27,7 @@ const both = {
   game: Options.text("game").pipe(
     Options.withPseudoName("NAME|FILE"),
     Options.withDescription(
-      `the game to run: ${Object.keys(games).join(", ")}, or a file such as ./game.js (default: gather)`
+      `the game to run: ${BuiltInGames.names.join(", ")}, or a file such as ./game.js (default: gather)`
     ),
     Options.withDefault("gather")
   ),

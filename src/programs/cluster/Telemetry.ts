@@ -1,13 +1,7 @@
 /** Exports metrics, spans and logs by OTLP over HTTP, as configured by the standard OpenTelemetry variables. */
-import * as OtlpLogger from "@effect/opentelemetry/OtlpLogger"
-import * as OtlpMetrics from "@effect/opentelemetry/OtlpMetrics"
-import * as OtlpSerialization from "@effect/opentelemetry/OtlpSerialization"
-import * as OtlpTracer from "@effect/opentelemetry/OtlpTracer"
-import * as FetchHttpClient from "@effect/platform/FetchHttpClient"
 import { Config, Effect, Layer } from "effect"
 import { unescape } from "node:querystring"
 import { StartError } from "../node/NodeProgram.ts"
-import { version } from "../Version.ts"
 
 const prefix = "OTEL_EXPORTER_OTLP"
 
@@ -50,10 +44,7 @@ export const layer = (serviceName: string): Layer.Layer<never, StartError> =>
       () => new StartError({ detail: "OTEL_METRIC_EXPORT_INTERVAL takes a whole number of milliseconds." })
     )
     const [logs, metrics, traces] = yield* Effect.all([targetOf("logs"), targetOf("metrics"), targetOf("traces")])
-    const resource = { serviceName, serviceVersion: version }
-    return Layer.mergeAll(
-      logs === null ? Layer.empty : OtlpLogger.layer({ ...logs, resource }),
-      metrics === null ? Layer.empty : OtlpMetrics.layer({ ...metrics, resource, exportInterval }),
-      traces === null ? Layer.empty : OtlpTracer.layer({ ...traces, resource })
-    ).pipe(Layer.provide([OtlpSerialization.layerJson, FetchHttpClient.layer]))
+    if ((logs ?? metrics ?? traces) === null) return Layer.empty
+    const OtlpExport = yield* Effect.promise(() => import("./OtlpExport.ts"))
+    return OtlpExport.layer({ serviceName, exportInterval, logs, metrics, traces })
   }))

@@ -14,16 +14,15 @@ import { Moderator } from "../../services/clients/Moderator.ts"
 import { JoinCommand } from "../../services/http/JoinCommand.ts"
 import { ProgramTimes } from "../../services/node/ProgramTimes.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
-import { games } from "../../showcase/games/BuiltIn.ts"
 import * as ExitCode from "../cli/ExitCode.ts"
 import * as LogFile from "../cli/LogFile.ts"
 import * as Logging from "../cli/Logging.ts"
 import * as ClusterOptions from "../cluster/ClusterOptions.ts"
+import * as BuiltInGames from "../node/BuiltInGames.ts"
 import * as Commentary from "../node/Commentary.ts"
 import * as Hosting from "../node/Hosting.ts"
 import * as Introduction from "../node/Introduction.ts"
 import * as Invitations from "../node/Invitations.ts"
-import * as JournalOptions from "../node/JournalOptions.ts"
 import * as ModeratorKey from "../node/ModeratorKey.ts"
 import * as NodeOptions from "../node/NodeOptions.ts"
 import * as NodeProgram from "../node/NodeProgram.ts"
@@ -73,6 +72,7 @@ const amongPeers = Effect.fnUntraced(
   function*(given: Given, site: WebRtcOptions.Site | null, node: LanNode.Options, setup: Commentary.Setup) {
     // A server with a storage loads none of the peers' transports and elections.
     const { serverLayer } = yield* Effect.promise(() => import("../../layers/node/LanNode.ts"))
+    const Desyncs = yield* Effect.promise(() => import("../node/Desyncs.ts"))
     const server = serverLayer(
       yield* WebRtcOptions.applied(site, {
         rehearse: yield* Timeouts.warmsUp,
@@ -86,7 +86,7 @@ const amongPeers = Effect.fnUntraced(
     yield* NodeProgram.untilInterrupted(Effect.zipRight(announce(setup), Commentary.start(setup))).pipe(
       Effect.provide(Layer.merge(server, ProcessMetrics.layer)),
       Effect.provideService(Moderator, yield* ModeratorKey.own),
-      Effect.provide(JournalOptions.desyncReports(given.dataDir)),
+      Effect.provide(Desyncs.layer(given.dataDir)),
       RunningNodes.known
     )
   }
@@ -95,8 +95,8 @@ const amongPeers = Effect.fnUntraced(
 const serve = (asked: Asked) =>
   Effect.gen(function*() {
     const loadMs = performance.now()
-    const usual: Chosen = { game: games["pong"]! }
-    const mode = modeOf(asked, asked.game ?? usual)
+    const chosen = asked.game ?? { game: yield* BuiltInGames.load("pong") }
+    const mode = modeOf(asked, chosen)
     if (mode._tag === "refused") return yield* new NodeProgram.StartError(mode)
     const storage = mode._tag === "stored" ? mode.storage : undefined
     const own = mode._tag === "peers" ? OwnPeers.of(asked, mode.selectedBy) : null
@@ -106,7 +106,7 @@ const serve = (asked: Asked) =>
     const isLocal = storage !== undefined && Option.isNone(asked.storage) && Option.isNone(asked.dataDir)
     const given: Given = {
       ...asked,
-      game: (yield* WebRtcOptions.gameOf(site, asked.game)) ?? usual,
+      game: (yield* WebRtcOptions.gameOf(site, asked.game)) ?? chosen,
       cluster: WebRtcOptions.clusterOf(site, asked.cluster),
       ip: isLocal ? Option.orElseSome(asked.ip, () => "127.0.0.1") : asked.ip,
       election: own?.election ?? asked.election,

@@ -1,8 +1,9 @@
 /** The options of `hostless serve`. `ServeMode` says which server each one is for. */
 import { type Command, Options } from "@effect/cli"
-import { games } from "../../showcase/games/BuiltIn.ts"
+import { Effect } from "effect"
 import * as OptionChecks from "../cli/OptionChecks.ts"
 import * as ClusterOptions from "../cluster/ClusterOptions.ts"
+import * as BuiltInGames from "../node/BuiltInGames.ts"
 import * as Commentary from "../node/Commentary.ts"
 import * as Hosting from "../node/Hosting.ts"
 import * as NodeOptions from "../node/NodeOptions.ts"
@@ -22,11 +23,11 @@ export const options = {
       "the address and link port of a server of the peer cluster, or its --name if there is a broker; repeat it for every server (or GAME_PEERS, comma-separated)"
     )
   ),
-  game: Options.choice("game", Object.keys(games)).pipe(
+  game: Options.choice("game", BuiltInGames.names).pipe(
     Options.withDescription(
       "the game to run, or your own game's file, such as ./game.js (default: pong, or the link's game)"
     ),
-    Options.map((name): Chosen => ({ game: games[name]! })),
+    Options.mapEffect((name) => Effect.map(BuiltInGames.load(name), (game): Chosen => ({ game }))),
     Options.withDefault(null)
   ),
   dataDir: OptionChecks.optional(

@@ -1,11 +1,6 @@
-/** Options for a node's journal, and the location of its desync reports. */
+/** Options for a node's journal. */
 import { Options } from "@effect/cli"
-import { Effect, Layer, Option } from "effect"
-import { join } from "node:path"
-import { stateDirectory } from "../../layers/node/StateDirectory.ts"
-import type { Keep } from "../../layers/storage/journal/Archive.ts"
-import * as DesyncReportsFiles from "../../layers/storage/journal/DesyncReportsFiles.ts"
-import { usualKeep } from "../../layers/storage/journal/JournalOver.ts"
+import { type Keep, usualKeep } from "../../layers/storage/journal/Keep.ts"
 import * as OptionChecks from "../cli/OptionChecks.ts"
 
 const bytesOf: Readonly<Record<string, number>> = { kb: 1e3, mb: 1e6, gb: 1e9 }
@@ -28,9 +23,3 @@ export const all = {
     `how much match history to keep in --data-dir for replays, such as 2GB or 30d (default: ${usualKeep.bytes / 1e6}MB)`
   )
 }
-
-/** Desync reports go in the data directory if there is one, otherwise in the state directory. */
-export const desyncReports = (dataDir: Option.Option<string>) =>
-  Layer.unwrapEffect(
-    Effect.map(stateDirectory, (own) => DesyncReportsFiles.layer(join(Option.getOrElse(dataDir, () => own), "desyncs")))
-  )

@@ -12,10 +12,10 @@ import { roomsMax } from "../../protocol/Event.ts"
 import { shardedRoomsMax } from "../../protocol/Limits.ts"
 import { type PerAddress, usual } from "../../services/clients/AddressLimits.ts"
 import { ofPlayer, ofServer } from "../../services/clients/Capacity.ts"
-import { games } from "../../showcase/games/BuiltIn.ts"
 import * as OptionChecks from "../cli/OptionChecks.ts"
 import { didYouMean } from "../cli/Suggestions.ts"
 import * as BackendToken from "./BackendToken.ts"
+import * as BuiltInGames from "./BuiltInGames.ts"
 import * as Invitations from "./Invitations.ts"
 import * as JournalOptions from "./JournalOptions.ts"
 import * as OperatorToken from "./OperatorToken.ts"
@@ -56,24 +56,24 @@ export const portMax = 65_535
 
 /** Advice for a command that was given no game, or an unknown one. */
 export const chooseGame = (command: string): string =>
-  `Run "hostless ${command}" with one of these: ${Object.keys(games).join(", ")}.`
+  `Run "hostless ${command}" with one of these: ${BuiltInGames.names.join(", ")}.`
 
 /** The first argument: a built-in game, or null if there is none. */
 export const gameIfAny = (command: string) =>
   Args.text({ name: "game" }).pipe(
-    Args.withDescription(`the game to play: ${Object.keys(games).join(", ")}, or a file such as ./game.js`),
+    Args.withDescription(`the game to play: ${BuiltInGames.names.join(", ")}, or a file such as ./game.js`),
     Args.optional,
     Args.mapEffect((given): Effect.Effect<AnyGame | null, HelpDoc.HelpDoc> => {
       if (Option.isNone(given)) return Effect.succeed(null)
       const name = given.value
-      const found = Object.values(games).find((one) => one.name === name.toLowerCase())
-      if (found !== undefined) return Effect.succeed(found)
+      const lowerCase = name.toLowerCase()
+      if (BuiltInGames.isName(lowerCase)) return BuiltInGames.load(lowerCase)
       return Effect.fail(HelpDoc.p(
         /^(?:https?:|h1-)/i.test(name)
           ? `To join a game by its link or invitation, run "hostless ${command} --join LINK".`
           : /[./\\]/.test(name)
           ? `Put the game's file first: hostless ${command} ${name}, then the options.`
-          : `Unknown game ${JSON.stringify(name.slice(0, 60))}.${didYouMean(name, Object.keys(games))} ${
+          : `Unknown game ${JSON.stringify(name.slice(0, 60))}.${didYouMean(name, BuiltInGames.names)} ${
             chooseGame(command)
           }`
       ))

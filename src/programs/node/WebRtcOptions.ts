@@ -6,8 +6,8 @@ import { listenMsAfter, tabSettings } from "../../core/tab/Settings.ts"
 import { warningOf } from "../../core/tab/SiteFile.ts"
 import type * as LanNode from "../../layers/node/LanNode.ts"
 import { ClusterConfig, type Timeouts } from "../../services/node/ClusterConfig.ts"
-import { games } from "../../showcase/games/BuiltIn.ts"
 import type { Chosen } from "../rules/OwnGame.ts"
+import * as BuiltInGames from "./BuiltInGames.ts"
 import * as IceOptions from "./IceOptions.ts"
 import type { Joining } from "./Invitations.ts"
 import * as LinkedSite from "./LinkedSite.ts"
@@ -86,8 +86,9 @@ export const siteOf = Effect.fnUntraced(function*(given: Given) {
 /** The page's game, if the user has named none. Fails if the two differ. */
 export const gameOf = (site: Site | null, named: Chosen | null): Effect.Effect<Chosen | null, StartError> => {
   if (site?.game === undefined || site.game === named?.game.name) return Effect.succeed(named)
-  const builtIn = Object.values(games).find(({ name }) => name === site.game)
-  if (named === null && builtIn !== undefined) return Effect.succeed({ game: builtIn })
+  if (named === null && BuiltInGames.isName(site.game)) {
+    return Effect.map(BuiltInGames.load(site.game), (game) => ({ game }))
+  }
   const game = JSON.stringify(String(site.game).slice(0, 60))
   return new StartError({
     detail: named === null

@@ -26,9 +26,9 @@ import * as ExitCode from "../cli/ExitCode.ts"
 import * as LogFile from "../cli/LogFile.ts"
 import * as OptionChecks from "../cli/OptionChecks.ts"
 import * as Commentary from "../node/Commentary.ts"
+import * as Desyncs from "../node/Desyncs.ts"
 import * as Introduction from "../node/Introduction.ts"
 import * as Invitations from "../node/Invitations.ts"
-import * as JournalOptions from "../node/JournalOptions.ts"
 import * as ModeratorKey from "../node/ModeratorKey.ts"
 import * as NodeOptions from "../node/NodeOptions.ts"
 import * as NodeProgram from "../node/NodeProgram.ts"
@@ -118,7 +118,7 @@ const play = (asked: Command.Command.ParseConfig<typeof options> & { readonly ga
       Effect.provideService(JoinCommand, Introduction.joinCommand({ ...setup, gameArgument })),
       Effect.provideService(ProgramTimes, { loadMs }),
       Effect.provideService(Moderator, yield* ModeratorKey.own),
-      Effect.provide(JournalOptions.desyncReports(given.dataDir)),
+      Effect.provide(Desyncs.layer(given.dataDir)),
       RunningNodes.known,
       Effect.provide(yield* LogFile.layerOf(given.logFile))
     )

@@ -4,7 +4,7 @@
  */
 import { ModuleVersion, Schema } from "effect"
 import module from "node:module"
-import * as games from "../../entries/games.ts"
+import { gamesApi } from "../../entries/GamesApi.ts"
 import * as effect from "../../games/RulesEffect.ts"
 import { ownFile } from "../cli/ChildNode.ts"
 import * as Embedded from "./Embedded.ts"
@@ -27,11 +27,13 @@ let isProvided = false
 export const provide = (file: string): void => {
   if (isProvided) return
   isProvided = true
-  const libraries = { "hostless/games": games, ...!hasOtherEffect(file) && { effect, "effect/Schema": Schema } }
-  Reflect.set(globalThis, Symbol.for("hostless.libraries"), libraries)
-  const data = Object.fromEntries(Object.entries(libraries).map(([name, all]) => [name, Object.keys(all)]))
+  const libraries = {
+    "hostless/games": { part: gamesApi, whole: () => module.createRequire(import.meta.url)("./games.cjs") },
+    ...!hasOtherEffect(file) &&
+      { effect: { part: effect, whole: null }, "effect/Schema": { part: null, whole: () => Schema } }
+  }
   const hooks = ownFile("resolve.js")
   const { initialize, load, resolve } = module.createRequire(hooks)(hooks)
-  initialize(data, Embedded.modules)
+  initialize(libraries, Embedded.modules)
   module.registerHooks({ resolve, ...Embedded.modules.size > 0 && { load } })
 }

@@ -14,7 +14,7 @@ import { migratesFrom } from "../../../games/Migrate.ts"
 import type { RaftStorageError } from "../../../services/consensus/RaftStorage.ts"
 import { background, every } from "../../../services/node/Supervisor.ts"
 import { syncDirectory } from "../../network/identity/WholeFile.ts"
-import type { Keep } from "../../storage/journal/Archive.ts"
+import type { Keep } from "../../storage/journal/Keep.ts"
 import { attempt } from "../raft/RaftStorageSqlite.ts"
 import * as GroupFile from "./GroupFile.ts"
 

@@ -4,8 +4,8 @@ import { outranksIn } from "../../../core/storage/sleep/Marks.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
 import { Journal } from "../../../services/storage/Journal.ts"
-import type { Keep } from "../../storage/journal/Archive.ts"
 import type { Disk } from "../../storage/journal/Disk.ts"
+import type { Keep } from "../../storage/journal/Keep.ts"
 import * as SleepStore from "./SleepStore.ts"
 
 export interface Options {

@@ -5,22 +5,16 @@ import { readdir } from "node:fs/promises"
 import { basename, join } from "node:path"
 import type { RoomState } from "../../../core/room/Room.ts"
 import type { AnyGame } from "../../../games/Game.ts"
-import type { StoredRoom } from "../../../protocol/Operation.ts"
 import type { ClusterStorageError, StoredGames } from "../../../services/cluster/ClusterStorage.ts"
-import * as AsideRetention from "../../consensus/group/AsideRetention.ts"
-import * as GroupFile from "../../consensus/group/GroupFile.ts"
-import * as StoredFiles from "../../host/port/StoredFiles.ts"
-import { namesIn } from "../../host/sleeping/Directory.ts"
-import * as SleeperFile from "../../host/sleeping/SleeperFile.ts"
 import { expandHome } from "../../network/identity/UserPath.ts"
 import * as WholeFile from "../../network/identity/WholeFile.ts"
-import * as JournalFiles from "../../storage/journal/JournalFiles.ts"
 import * as ClusterStorageSqlite from "../../storage/sqlite/ClusterStorageSqlite.ts"
 import { copyOf } from "../../storage/sqlite/SqliteCopy.ts"
 import { fileIn } from "../../storage/sqlite/SqliteName.ts"
 import { refused } from "../../storage/StoredForms.ts"
 import { statesIn } from "./JournalStates.ts"
 import * as OtherGames from "./OtherGames.ts"
+import { peerFolders } from "./PeerFolders.ts"
 
 export interface Options extends Pick<ClusterStorageSqlite.Options, "thread"> {
   readonly dataDir: string
@@ -28,16 +22,14 @@ export interface Options extends Pick<ClusterStorageSqlite.Options, "thread"> {
   readonly cluster: string
 }
 
-type Rooms<E> = Stream.Stream<RoomState | null, E>
-type Failure = { readonly detail: string }
+export type Rooms<E> = Stream.Stream<RoomState | null, E>
+export type Failure = { readonly detail: string }
 
 /** One place in which a game has stored rooms. */
-interface Source {
+export interface Source {
   readonly game: string
   readonly rooms: Rooms<Failure>
 }
-
-const stateOf = (room: StoredRoom): RoomState | null => "detail" in room ? null : room
 
 /** Both parts of `GAME-CLUSTER` may have hyphens, so the hash decides. It cannot if the cluster's name has lost characters. */
 const gameOfFile = (name: string, { cluster, game }: Options): string => {
@@ -68,47 +60,8 @@ const ofVoter = ({ cluster, dataDir }: Options, name: string): ReadonlyArray<Sou
   return [{ game, rooms: statesIn(Stream.fromIterableEffect(journals)) }]
 }
 
-const inJournal = (game: AnyGame, directory: string): Rooms<Failure> =>
-  JournalFiles.diskAt(directory).pipe(
-    Effect.flatMap((disk) => StoredFiles.inLogs(game, disk, ({ kind }) => kind === "log" || kind === "aside")),
-    Effect.map(({ rooms }) => rooms.map(stateOf)),
-    Effect.scoped,
-    Stream.fromIterableEffect
-  )
-
-const inSleep = (game: AnyGame, directory: string): Rooms<Failure> =>
-  Stream.unwrapScoped(
-    Effect.map(JournalFiles.diskAt(directory), (disk) =>
-      Stream.fromIterableEffect(namesIn(disk)).pipe(
-        Stream.filter((name) => SleeperFile.parseName(name) !== null),
-        Stream.mapConcatEffect((name) => StoredFiles.asleep(game, disk, name)),
-        Stream.map(stateOf)
-      ))
-  )
-
-const inRaftLog = (game: AnyGame, directory: string): Rooms<Failure> =>
-  Effect.promise(() => import("../../host/committed/StoredRooms.ts")).pipe(
-    Effect.flatMap(({ roomsAt }) => roomsAt(directory, game)),
-    Stream.fromIterableEffect,
-    Stream.map(stateOf)
-  )
-
-const ofPeer = Effect.fnUntraced(function*({ dataDir, game }: Options) {
-  const ofFolder = (folder: string, read: typeof inJournal): Effect.Effect<ReadonlyArray<Source>, Failure> =>
-    Effect.map(
-      JournalFiles.gamesIn(join(dataDir, folder)),
-      (names) => names.map((name) => ({ game: name, rooms: read(game, join(dataDir, folder, name)) }))
-    )
-  const raft = join(dataDir, "raft")
-  const current = (yield* GroupFile.read(raft))?.game?.name
-  const aside = (yield* AsideRetention.list(raft)).filter(({ isUndone }) => !isUndone)
-  const logs = [...current === undefined ? [] : [{ game: current, path: raft }], ...aside]
-  return [
-    ...yield* ofFolder("journal", inJournal),
-    ...yield* ofFolder("sleeping", inSleep),
-    ...logs.map((log): Source => ({ game: log.game, rooms: inRaftLog(game, log.path) }))
-  ]
-})
+/** Only a directory that a peer has used needs the readers of its files. */
+const peerGames = Effect.promise(() => import("./PeerGames.ts"))
 
 const markOf = (game: string): string => `${game}.shared`
 
@@ -125,10 +78,11 @@ const make = Effect.fnUntraced(
           )
       })
     const entries = existsSync(dataDir) ? yield* attempt(() => readdir(dataDir)) : []
+    const hasPeer = entries.some((name) => peerFolders.includes(name))
     const sources: ReadonlyArray<Source> = [
       ...entries.filter((name) => /-[\da-f]{8}\.sqlite$/.test(name)).map((name) => ofEmbedded(options, name)),
       ...entries.flatMap((name) => ofVoter(options, name)),
-      ...yield* ofPeer(options)
+      ...hasPeer ? yield* (yield* peerGames).sourcesIn(options) : []
     ]
     return {
       place: given.dataDir,

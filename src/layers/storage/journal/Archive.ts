@@ -10,9 +10,7 @@ import * as Records from "../../../core/storage/journal/Records.ts"
 import * as Segment from "../../../core/storage/journal/Segment.ts"
 import { ArchiveIndex } from "./ArchiveIndex.ts"
 import { appendSynced, archiveName, type Disk, type FileInfo, idOf, type Numbered, undoneIdOf } from "./Disk.ts"
-
-/** How much of the archive to keep. The oldest files are removed first. The write-ahead log does not count. */
-export type Keep = { readonly bytes: number } | { readonly days: number }
+import type { Keep } from "./Keep.ts"
 
 /** A room's archive is split into files of about this size, so that retention can remove the start of a long match. */
 const fileBytesMax = 256 * 1024

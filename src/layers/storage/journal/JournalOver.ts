@@ -16,10 +16,10 @@ import * as Monotonic from "../../../services/node/Monotonic.ts"
 import { background } from "../../../services/node/Supervisor.ts"
 import { DiskHealth } from "../../../services/storage/DiskHealth.ts"
 import { Journal, type JournalService } from "../../../services/storage/Journal.ts"
-import type { Keep } from "./Archive.ts"
 import * as BlockedFiles from "./BlockedFiles.ts"
 import { type Disk, idOf, undoneIdOf, wholeName } from "./Disk.ts"
 import { JournalWriter, type Task } from "./JournalWriter.ts"
+import { type Keep, usualKeep } from "./Keep.ts"
 import * as LogFiles from "./LogFiles.ts"
 import { tagOf } from "./Owner.ts"
 import * as Reading from "./Reading.ts"
@@ -46,8 +46,6 @@ export interface Options {
    */
   readonly keep?: Keep | undefined
 }
-
-export const usualKeep = { bytes: 256e6 }
 
 const open = Effect.fnUntraced(function*(disk: Disk, keep: Keep) {
   const game = yield* CurrentGame

@@ -11,6 +11,7 @@ import type { WriteAhead } from "../../../core/storage/journal/WriteAhead.ts"
 import type { Header } from "../../../protocol/Journal.ts"
 import * as Archive from "./Archive.ts"
 import { appendSynced, type Disk, logName, type Numbered } from "./Disk.ts"
+import type { Keep } from "./Keep.ts"
 import * as Owner from "./Owner.ts"
 import type { Plan } from "./Recovery.ts"
 
@@ -20,7 +21,7 @@ const unarchivedMax = 1_024
 export const make = (
   disk: Disk,
   game: RecordedGame,
-  keep: Archive.Keep,
+  keep: Keep,
   found: ReadonlyArray<Numbered>,
   plan: Plan,
   header: Header

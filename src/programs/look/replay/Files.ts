@@ -9,12 +9,12 @@ import type { AnyGame } from "../../../games/Game.ts"
 import type { History } from "../../../layers/storage/journal/History.ts"
 import { timeOf } from "../../../protocol/Showing.ts"
 import { DetailedError } from "../../../services/node/DetailedError.ts"
-import { games } from "../../../showcase/games/BuiltIn.ts"
 import { withFormerRules } from "../../../upgrade/FormerRules.ts"
 import * as ExitCode from "../../cli/ExitCode.ts"
 import * as InputFile from "../../cli/InputFile.ts"
 import * as OptionChecks from "../../cli/OptionChecks.ts"
 import * as OutputFile from "../../cli/OutputFile.ts"
+import * as BuiltInGames from "../../node/BuiltInGames.ts"
 import * as OwnGame from "../../rules/OwnGame.ts"
 
 export class ReplayError extends DetailedError<ReplayError>()("ReplayError", {}) {}
@@ -43,10 +43,12 @@ export const gameOf = (name: string): Effect.Effect<AnyGame, ReplayError> =>
     ? Effect.mapError(OwnGame.load(name, "read"), (detail) => new ReplayError({ detail }))
     : builtIn(name)
 
-const builtIn = (name: string, needs = ""): Effect.Effect<AnyGame, ReplayError> =>
-  Object.hasOwn(games, name.toLowerCase())
-    ? Effect.succeed(games[name.toLowerCase()]!)
+const builtIn = (name: string, needs = ""): Effect.Effect<AnyGame, ReplayError> => {
+  const lowerCase = name.toLowerCase()
+  return BuiltInGames.isName(lowerCase)
+    ? BuiltInGames.load(lowerCase)
     : new ReplayError({ detail: `${name} is not a built-in game. Give its file, as in --game ./game.js.${needs}` })
+}
 
 /** The game that the user named, or else a built-in one. A name read from a replay never causes code to be loaded. */
 export const gamesFor = Effect.fnUntraced(function*(given: ReadonlyArray<string>, name: string, needs = "") {

@@ -1,0 +1,27 @@
+/** The exporters of `Telemetry`, which loads them only if one of its variables is set. */
+import * as OtlpLogger from "@effect/opentelemetry/OtlpLogger"
+import * as OtlpMetrics from "@effect/opentelemetry/OtlpMetrics"
+import * as OtlpSerialization from "@effect/opentelemetry/OtlpSerialization"
+import * as OtlpTracer from "@effect/opentelemetry/OtlpTracer"
+import * as FetchHttpClient from "@effect/platform/FetchHttpClient"
+import { Layer } from "effect"
+import { version } from "../Version.ts"
+
+interface Target {
+  readonly url: string
+  readonly headers: Readonly<Record<string, string>>
+}
+
+interface Options extends Readonly<Record<"logs" | "metrics" | "traces", Target | null>> {
+  readonly serviceName: string
+  readonly exportInterval: number
+}
+
+export const layer = ({ exportInterval, logs, metrics, serviceName, traces }: Options): Layer.Layer<never> => {
+  const resource = { serviceName, serviceVersion: version }
+  return Layer.mergeAll(
+    logs === null ? Layer.empty : OtlpLogger.layer({ ...logs, resource }),
+    metrics === null ? Layer.empty : OtlpMetrics.layer({ ...metrics, resource, exportInterval }),
+    traces === null ? Layer.empty : OtlpTracer.layer({ ...traces, resource })
+  ).pipe(Layer.provide([OtlpSerialization.layerJson, FetchHttpClient.layer]))
+}

@@ -114,7 +114,11 @@ const watch = () => {
  * Call it before the program is loaded. In its efficiency mode, V8 optimises later and mostly on the main thread. That spares
  * a quiet server the memory of the compilers' threads.
  */
-export const startEfficiently = () => setFlag("--efficiency-mode")
+export const startEfficiently = () => {
+  setFlag("--efficiency-mode")
+  // The first collection comes before `watch`, and would let the garbage of a busy server grow to three times its live data.
+  setFlag(`--heap-growing-percent=${percentMin}`)
+}
 
 /** Call it once the program is loaded. */
 export const sizeHeapByLoad = () => void setTimeout(watch, startMs).unref()

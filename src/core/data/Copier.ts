@@ -92,8 +92,8 @@ export class Copier {
     const earlier = known?.parts instanceof Map ? known.parts : null
     const copy: Record<string, unknown> = Object.assign({}, source)
     let parts: Map<string, Copied> | null = null
-    for (const key in source) {
-      const field = source[key]
+    for (const key in copy) {
+      const field = copy[key]
       if (!isObject(field)) continue
       const part = this.object(field, earlier?.get(key))
       parts ??= new Map()

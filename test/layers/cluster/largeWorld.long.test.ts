@@ -42,7 +42,7 @@ const worldOf = (onRead: () => void) => {
   })
 }
 
-it("an owner of 20,000 objects and 100 players reads them all only for a snapshot each second and for each digest", () => {
+it("an owner of 20,000 objects and 100 players reads them all only for a record each second, its snapshot and a digest", () => {
   let passes = 0
   const game = worldOf(() => passes++)
   const scenario = Effect.gen(function*() {
@@ -63,7 +63,8 @@ it("an owner of 20,000 objects and 100 players reads them all only for a snapsho
     passes = 0
     yield* Effect.sleep(3_000)
     assert.isAtLeast(passes, 3)
-    assert.isAtMost(passes, 3 + 1)
+    // Every object changes within a second, so a snapshot may follow each record. A digest has two hashes.
+    assert.isAtMost(passes, 3 + 3 + 2)
   })
   VirtualTime.runSync(Logger.withMinimumLogLevel(Effect.scoped(scenario), LogLevel.Fatal))
 })

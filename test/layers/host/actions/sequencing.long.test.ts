@@ -100,7 +100,7 @@ describe.each(drivers)("%s (%s)", (way, ordering) => {
       assert.propertyVal(
         yield* tab.act({ move: "write", arg: { note: 1, extra: true } }),
         "detail",
-        "The action does not match the game's Action schema."
+        "The move \"write\" does not match its schema: arg.extra: is unexpected, expected: \"note\""
       )
       yield* clientOf(cluster, 1).spectatorAction!(mainRoom, "Sam", writing(2))
       yield* held.present(false)
@@ -156,7 +156,7 @@ describe.each(drivers)("%s (%s)", (way, ordering) => {
       const tabs = [yield* openTab(cluster, 1), yield* openTab(cluster, 2)] as const
       assert.propertyVal(yield* tabs[0].act(writing(1)), "detail", "The match has not started yet.")
       for (const act of ["ready", "vote"] as const) {
-        for (const tab of tabs) tab.send({ _tag: "act", act, ballot: 1 })
+        for (const tab of tabs) tab.send({ _tag: "act", act, ballot: tab.view!.match!.ballot })
         yield* Effect.sleep(300)
       }
       assert.strictEqual(tabs[0].view!.match!.stage, "countdown")

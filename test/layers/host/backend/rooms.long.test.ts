@@ -128,8 +128,11 @@ it("players pick teams and options in the lobby, join late, lock the room and se
     assert.match(await failureOf(ada.moves.resize(9)), /does not accept these options: size\.$/)
     await ada.moves.resize(4)
     assert.deepEqual(ada.match!.options, { size: 4 })
+    // A player is ready only for the options that they have seen.
+    await world.until(() => bo.match!.options.size === 4, 1_000)
+    assert.deepEqual(bo.match!.options, { size: 4 })
     for (const room of [ada, bo]) room.setReady()
-    await world.until(() => ada.match!.stage === "playing", 10_000)
+    assert.isTrue(await world.until(() => ada.match!.stage === "playing", 10_000))
     assert.deepEqual(ada.view.teams, { 2: "red" })
 
     const late = await guests.join()

@@ -1,6 +1,7 @@
 /** An option for a secret, which may also come from a file or the environment. Errors never echo the secret. */
 import { HelpDoc, Options, ValidationError } from "@effect/cli"
 import { Config, Effect, type Either, Option } from "effect"
+import * as PrivateFiles from "../../layers/http/assets/PrivateFiles.ts"
 import * as InputFile from "./InputFile.ts"
 import * as OptionChecks from "./OptionChecks.ts"
 
@@ -38,6 +39,7 @@ const either = <A>(
   const path = file.value.value
   return InputFile.readText(path, { kind: `${/^[aeiou]/.test(noun) ? "an" : "a"} ${noun}`, megabytesMax: 1 }).pipe(
     Effect.mapError((problem) => `${file.name}: ${problem}`),
+    Effect.tap(() => PrivateFiles.markSecret(path)),
     Effect.flatMap((contents) => parse(contents.trim(), path))
   )
 }

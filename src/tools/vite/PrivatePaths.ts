@@ -2,37 +2,20 @@
  * Vite serves every file of a project, with `--host` to the whole network. This keeps back what hostless's commands read
  * and write there. Users choose most of those names, also while Vite is running, so `server.fs.deny` cannot list them.
  */
-import { closeSync, existsSync, openSync, readSync, realpathSync, statSync } from "node:fs"
+import { existsSync, realpathSync } from "node:fs"
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path"
 import { type Connect, normalizePath, type ResolvedConfig } from "vite"
 import * as PrivateFiles from "../../layers/http/assets/PrivateFiles.ts"
 import { refuse } from "../../layers/http/LimitedServer.ts"
 
 const secretVariables = ["GAME_BACKEND_TOKEN_FILE", "GAME_OPERATOR_TOKEN_FILE", "GAME_JOIN_FILE"]
-const tokenNames = /(?:^|[._-])(?:tokens?|invitation)(?:\.txt)?$/i
 const storeNames =
   /(?:\/raft|-[\da-f]{8})\.sqlite[^/]*$|\/raft\.mark$|\/(?:journal|sleeping)\/[^/]+\/[^/]+\.(?:log|room|kept|index)$/i
 /** For a data directory that is the project itself. */
 const storeFolders = /^(?:journal|sleeping|raft|election)\//
 
-/** Null unless it is a file that can be read. */
-const startOf = (path: string): Buffer | null => {
-  try {
-    if (!statSync(path).isFile()) return null
-    const descriptor = openSync(path, "r")
-    try {
-      const start = Buffer.alloc(PrivateFiles.startBytes)
-      return start.subarray(0, readSync(descriptor, start))
-    } finally {
-      closeSync(descriptor)
-    }
-  } catch {
-    return null
-  }
-}
-
 /** A node's own JSON files have their format's version in the field `hostless`. */
-const isNodeFile = (path: string, start = startOf(path)): boolean =>
+const isNodeFile = (path: string, start = PrivateFiles.startOf(path)): boolean =>
   /\.json(?:\.\w+)*$/.test(path) && /"hostless"\s*:\s*\d/.test(start?.toString() ?? "")
 
 const isDataDirectory = (path: string): boolean =>
@@ -52,7 +35,7 @@ const isData = (path: string, root: string): boolean => {
 }
 
 const isToken = (path: string, { publicDir }: ResolvedConfig): boolean =>
-  (tokenNames.test(basename(path)) && !(publicDir !== "" && isWithin(path, publicDir))) ||
+  (PrivateFiles.tokenNames.test(basename(path)) && !(publicDir !== "" && isWithin(path, publicDir))) ||
   secretVariables.some((name) => {
     const file = process.env[name]
     return file !== undefined && existsSync(file) && realpathSync.native(file) === path
@@ -60,7 +43,7 @@ const isToken = (path: string, { publicDir }: ResolvedConfig): boolean =>
 
 /** Why a file is not served, or null if it may be. */
 const refusalOf = (config: ResolvedConfig, given: string): string | null => {
-  const start = startOf(given)
+  const start = PrivateFiles.startOf(given)
   if (start === null) return null
   const path = realpathSync.native(given)
   if (normalizePath(path).includes("/node_modules/") && !path.includes(".hostless")) return null

@@ -1,20 +1,54 @@
 /** Recognises files that hold secrets or hidden information, wherever they have been put. */
+import { closeSync, openSync, readSync, realpathSync, statSync } from "node:fs"
+import { basename } from "node:path"
 import { decoderFor } from "../../../core/data/text/TextFile.ts"
 
 /** How much of a file the tests need. */
-export const startBytes = 4_096
+const startBytes = 4_096
+
+/** The start of a file, or null unless it is a file that can be read. */
+export const startOf = (path: string): Buffer | null => {
+  try {
+    if (!statSync(path).isFile()) return null
+    const descriptor = openSync(path, "r")
+    try {
+      const start = Buffer.alloc(startBytes)
+      return start.subarray(0, readSync(descriptor, start))
+    } finally {
+      closeSync(descriptor)
+    }
+  } catch {
+    return null
+  }
+}
 
 const textOf = (start: Buffer): string => decoderFor(start).decode(start.subarray(0, startBytes))
 
-const secretNames = /\.(?:hostless-(?:recording|replay|trace)|pem|key|env|local)(?:\.gz|\.br)?$/i
+/** A compressed file, and the copy that an editor leaves behind, are as secret as the original. */
+const secretNames =
+  /\.(?:hostless-(?:recording|replay|trace)|pem|key|env|local)(?:\.(?:gz|br|bak|backup|old|orig|save|swp|tmp)|~)*$/i
+export const tokenNames = /(?:^|[._-])(?:tokens?|invitation)(?:\.txt)?$/i
 const sourceMapNames = /\.(?:[cm]?[jt]sx?|css|wasm)\.map(?:\.gz|\.br)?$/i
 
 /** Babylon.js gives its environment textures the extension `.env`, and begins them with these bytes. */
 const isTexture = (start: Buffer): boolean => start.toString("hex", 0, 8) === "86168796f6d69636"
 
-/** Users choose the names of recordings, exported rooms and backups, so these are known by their first field. */
+/** The real paths of the files from which this process has read a secret. */
+const secretFiles = new Set<string>()
+
+/** Keeps a file from being served, whatever its name. */
+export const markSecret = (path: string): void => {
+  // A pipe has no real path, and is never served.
+  if (statSync(path, { throwIfNoEntry: false })?.isFile()) secretFiles.add(realpathSync.native(path))
+}
+
+/** A board game may have a list of tokens too, so the file must hold one long word. */
+const isToken = (path: string, start: Buffer): boolean =>
+  secretFiles.has(path) || (tokenNames.test(basename(path)) && /^[!-~]{16,}$/.test(textOf(start).trim()))
+
+/** `path` is a real path. Users choose the names of recordings, exported rooms and backups, so these are known by their first field. */
 export const isSecret = (path: string, start: Buffer): boolean =>
-  (secretNames.test(path) && !isTexture(start)) ||
+  (secretNames.test(path) && !isTexture(start)) || isToken(path, start) ||
   /^[^\w{]*\{\s*"hostless(?:Recording|Room|Backup|Trace)"\s*:/.test(textOf(start))
 
 /** A game's levels may end in `.map` too. */

@@ -5,6 +5,7 @@
 import * as Fs from "node:fs"
 import { realpath, stat } from "node:fs/promises"
 import { isAbsolute, join, normalize, relative, sep } from "node:path"
+import * as PrivateFiles from "./PrivateFiles.ts"
 
 export interface File {
   /** The real path. */
@@ -47,13 +48,15 @@ const targetOf = (path: string): string | null => {
   }
 }
 
+const holdsSecret = (path: string): boolean => {
+  const start = PrivateFiles.startOf(path)
+  return start !== null && PrivateFiles.isSecret(path, start)
+}
+
 /** Copies the public files, with links replaced by their targets. Returns the relative paths that were left out. */
-export const copy = (
-  directory: string,
-  to: string
-): { readonly hidden: ReadonlyArray<string>; readonly links: ReadonlyArray<string> } => {
+export const copy = (directory: string, to: string): Record<"hidden" | "links" | "secrets", ReadonlyArray<string>> => {
   const root = Fs.realpathSync(directory)
-  const skipped = { hidden: [] as Array<string>, links: [] as Array<string> }
+  const skipped = { hidden: [] as Array<string>, links: [] as Array<string>, secrets: [] as Array<string> }
   const walk = (folder: string, ancestors: ReadonlyArray<string>): void => {
     Fs.mkdirSync(join(to, folder), { recursive: true })
     for (const path of Fs.readdirSync(join(root, folder)).sort().map((name) => join(folder, name))) {
@@ -61,6 +64,7 @@ export const copy = (
       if (isHidden(path)) skipped.hidden.push(path)
       else if (real === null || !isInside(root, real) || ancestors.includes(real)) skipped.links.push(path)
       else if (Fs.statSync(real).isDirectory()) walk(path, [...ancestors, real])
+      else if (holdsSecret(real)) skipped.secrets.push(path)
       else if (Fs.statSync(real).isFile()) Fs.copyFileSync(real, join(to, path))
     }
   }

@@ -179,7 +179,7 @@ const copyPage = (game: AnyGame, scene: string | undefined, node: NodeFolder.Nod
 
 /** Copies what a node would serve of an app. Returns warnings. */
 const copyApp = (app: string, site: string, out: string): ReadonlyArray<string> => {
-  const { hidden: leftOut, links } = PublicFiles.copy(app, site)
+  const { hidden: leftOut, links, secrets } = PublicFiles.copy(app, site)
   const hidden = leftOut.filter((path) => path !== HashedNames.fileName)
   HashedNames.write(site, HashedNames.read(app) ?? [])
   if (links.includes("index.html")) {
@@ -191,6 +191,7 @@ const copyApp = (app: string, site: string, out: string): ReadonlyArray<string> 
   const stale = hidden.filter((path) => !path.includes(sep) && Fs.existsSync(join(out, path)))
   return [
     ...hidden.length === 0 ? [] : [`Hidden files were left out: ${listed(hidden)}.`],
+    ...secrets.length === 0 ? [] : [`Files that seem to hold secrets were left out: ${listed(secrets)}.`],
     ...links.length === 0 ? [] : [
       `Symbolic links that lead to no public file of the app were left out: ${
         listed(links)

@@ -1,6 +1,8 @@
 /** What every file server and `hostless build` publish of a directory, and how the servers send it. */
+import { CliConfig, Options } from "@effect/cli"
+import { NodeContext } from "@effect/platform-node"
 import { assert, describe, it } from "@effect/vitest"
-import { Effect, HashMap, Logger, type Scope } from "effect"
+import { Effect, Either, HashMap, Logger, type Scope } from "effect"
 import { randomBytes } from "node:crypto"
 import { once } from "node:events"
 import * as Fs from "node:fs"
@@ -14,6 +16,7 @@ import * as HashedNames from "../../../../src/layers/http/assets/HashedNames.ts"
 import * as PublicFiles from "../../../../src/layers/http/assets/PublicFiles.ts"
 import * as StaticPage from "../../../../src/layers/http/assets/StaticPage.ts"
 import * as MeetServer from "../../../../src/layers/http/meet/MeetServer.ts"
+import * as SecretOption from "../../../../src/programs/cli/SecretOption.ts"
 import { get as getFrom, house } from "../page/gatewayHouse.ts"
 
 const address = "127.0.0.1"
@@ -300,6 +303,38 @@ it.scopedLive("an app's textures, scenes and well-known files are served", () =>
     }
   }))
 
+const token = "0123456789abcdef".repeat(4)
+const secrets = {
+  "backend-token": token,
+  "token.txt": `${token}\r\n`,
+  "prod.env.bak": "KEY=secret",
+  "prod.env~": "KEY=secret",
+  "tls.key.old.gz": "secret"
+}
+
+it.scopedLive("tokens and copies of secrets are withheld, but not a game's list of tokens", () =>
+  Effect.gen(function*() {
+    const app = site()
+    const open = { "tokens.txt": "boot\nhat\nthimble\nwheelbarrow\n", "version.txt": token }
+    const files = { ...secrets, ...open, "admin.txt": token }
+    for (const [path, text] of Object.entries(files)) Fs.writeFileSync(join(app, path), text)
+    const option = SecretOption.fileOnly({
+      name: "pass",
+      variable: "PASS",
+      noun: "token",
+      description: "",
+      parse: Either.right
+    })
+    yield* Options.processCommandLine(option, ["--pass-file", join(app, "admin.txt")], CliConfig.defaultConfig).pipe(
+      Effect.provide(NodeContext.layer)
+    )
+    const { port } = yield* house({}, { app })
+    for (const [path, text] of Object.entries(files)) {
+      const { body } = yield* Effect.promise(() => request(new URL(path, `http://${address}:${port}`)))
+      assert.strictEqual(String(body) === text, path in open, path)
+    }
+  }))
+
 it.scopedLive("a node logs each withheld file once, and no missing one", () =>
   Effect.gen(function*() {
     const app = site()
@@ -318,7 +353,10 @@ it.scopedLive("a node logs each withheld file once, and no missing one", () =>
 
 it("a copy holds the public files, and no link", () => {
   const to = Fs.mkdtempSync(join(tmpdir(), "hostless-copy-"))
-  assert.deepStrictEqual(PublicFiles.copy(site(), to), {
+  const app = site()
+  for (const [path, text] of Object.entries(secrets)) Fs.writeFileSync(join(app, path), text)
+  assert.deepStrictEqual(PublicFiles.copy(app, to), {
+    secrets: Object.keys(secrets).sort(),
     hidden: [".env.txt", ".well-known/.a.txt", "alias/.git", "alias/.well-known", "deep/.git", "deep/.well-known"],
     links: ["away", "dangling.txt", "hostless.json", "loop", "out.html", "out.txt", "shown.txt"]
   })

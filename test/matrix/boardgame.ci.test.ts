@@ -68,7 +68,11 @@ describe.each(["quorum", "runners", "tabs"] as const)("%s", (way) => {
 
       ada.client.moves["peek"]!()
       assert.isTrue(ada.state().G.peeked)
-      await until("the refusal", () => ada.state().G.peeked === undefined)
+      ada.client.moves["count"]!()
+      await until("the refusals", () => ada.state().G.peeked === undefined)
+      assert.deepEqual(ada.errors.splice(1), [
+        "The request was made for state 2, but the game is at state 1. It follows a move that was refused or undone."
+      ])
       assert.deepEqual(ada.errors, ["The move peek is invalid."])
       ada.client.moves["stamp"]!()
       await reach(2)

@@ -114,9 +114,12 @@ const objectionTo = ({ flow }: ProcessedGame, state: State, playerID: string, re
   } else if (Object.keys(ctx.activePlayers ?? {}).length > 1) {
     return "Nobody can undo or redo while several players are active."
   }
-  return isStale
-    ? `The request was made for state ${request.stateID}, but the game is at state ${_stateID}. For simultaneous moves, set ignoreStaleStateID.`
-    : null
+  if (!isStale) return null
+  return `The request was made for state ${request.stateID}, but the game is at state ${_stateID}. ${
+    request.stateID > _stateID
+      ? "It follows a move that was refused or undone."
+      : "For simultaneous moves, set ignoreStaleStateID."
+  }`
 }
 
 /** A plugin's own message may contain a stack or a secret, so it stays in the node's log. */

@@ -51,6 +51,7 @@ const continues = ({ logEnd, view }: Shown, { log, logStart }: View): boolean =>
   logEnd <= logStart || log[logEnd - logStart - 1] === view.log.at(-1)
 
 const noView = "The game's playerView has thrown for this player. The host's log has the error."
+const superseded = "This player's seat is now being played on another device or in another tab."
 const noSpectators = "This game cannot be watched, because its playerView throws when playerID is null."
 
 export class Relay {
@@ -98,6 +99,8 @@ export class Relay {
     // The client ignores an update that is behind its prediction, and with it the update's log entries.
     if (++this.pending > 1) this.isAstray = true
     try {
+      // The server would only see a spectator.
+      if (this.room.connection.isSuperseded) throw new ClientError("refused", superseded)
       if (type === "UNDO" || type === "REDO") await this.room.moves.play({ type, stateID })
       else if (type === "MAKE_MOVE" || type === "GAME_EVENT") {
         await this.room.moves.play({ type, name: payload.type, args: throughJson(payload.args ?? []), stateID })

@@ -34,6 +34,8 @@ const unknownUuid =
   "There is no match with this UUID. Only a backend can create one, so use a matchID of up to 32 characters."
 
 const retryMs = 2_000
+/** A client that asks for a taken `playerID` holds a seat until its claim is refused. So a full room is tried once more. */
+const claimMs = 1_000
 
 class RoomTransport extends engine.Transport {
   private relay: Relay | null = null
@@ -99,6 +101,9 @@ class RoomTransport extends engine.Transport {
     } catch (error) {
       if (signal.aborted) return
       const { reason } = error as ClientError
+      if (reason === "full" && isFirst) {
+        return signal.addEventListener("abort", systemClock.after(claimMs, () => void this.open(signal, false)))
+      }
       const mayPass = reason === "unreachable" || reason === "busy"
       if (reason === "no-room" && roomOfUuid(this.matchID) !== null) this.report(new ClientError(reason, unknownUuid))
       else if (isFirst || !mayPass) this.report(error as ClientError)

@@ -88,3 +88,24 @@ test("clients wait for a server, keep their seats, change matches, and continue 
   await until("the first match", () => ada!.getState()!.log.length === 6)
   assert.deepEqual(errors, ["unreachable", "unreachable"])
 })
+
+test("a second client of one player does not keep the other player out", async () => {
+  const file = gameFile()
+  const { default: game, Stamps } = await import(pathToFileURL(file).href)
+  const command = ["serve", "--game", file]
+  const { page: url } = await new Lan().launch({ command, args: ["--data-dir", temporaryDirectory()], env: relaxed() })
+    .up()
+  const enter = (playerID: string) => {
+    const errors: Array<string> = []
+    const onError = ({ message }: Error) => void errors.push(message)
+    const multiplayer = Hostless({ game, url, WebSocket: WebSocket as never, onError })
+    const client = Client({ game: Stamps, multiplayer, playerID, matchID: "friday", debug: false })
+    client.start()
+    onTestFinished(() => client.stop())
+    return eventually("a state or an error", async () => errors[0] ?? (client.getState() && "seated"))
+  }
+  assert.equal(await enter("0"), "seated")
+  const [second, other] = await Promise.all([enter("0"), enter("1")])
+  assert.match(second, /already taken|All seats/)
+  assert.equal(other, "seated")
+})

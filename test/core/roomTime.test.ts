@@ -112,7 +112,7 @@ describe("real time", () => {
   it.each([-1, NaN, 400 * dayMs, "5"])("ctx.after refuses %s", (afterMs) => {
     const play = move(Play, (_state, _played, ctx: PlayerContext) => ctx.after(afterMs as number, "turn"))
     const host = hosting(lettersOf(1, { ...sleeping, moves: { play } }))
-    assert.throws(() => host.move(1), /ctx.after takes up to a year/)
+    assert.throws(() => host.move(1), /ctx.after takes from 0 ms up to a year/)
   })
 })
 

@@ -93,7 +93,7 @@ it("reaches a near deadline in ticks, and refuses impossible times", () => {
   room.moves(1).wait(0)
   room.sleep(900)
   assert.deepEqual(room.view, ["Deadline", "Deadline"])
-  expect(() => room.moves(1).wait(-1)).toThrow("ctx.after takes up to a year")
+  expect(() => room.moves(1).wait(-1)).toThrow("ctx.after takes from 0 ms up to a year")
   expect(() => room.sleep(NaN)).toThrow("but got NaN")
 })
 

@@ -108,7 +108,7 @@ const seatsOf = (what: string, given: unknown): ReadonlyArray<SeatId> => {
 
 const checkSpan = (call: string, ms: unknown): void => {
   if (typeof ms === "number" && ms >= 0 && ms <= spanMaxMs) return
-  throw new RangeError(`ctx.${call} takes up to a year in milliseconds, but got ${shown(ms)}.`)
+  throw new RangeError(`ctx.${call} takes from 0 ms up to a year, but got ${shown(ms)}.`)
 }
 
 const optionsOf = (call: string, given: unknown, names: ReadonlyArray<string>): Readonly<Record<string, unknown>> => {

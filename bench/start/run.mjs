@@ -79,6 +79,9 @@ const servers = {
   ...existsSync(colyseusPackages) && { colyseus: await colyseus() }
 }
 
+// Exiting stops the servers.
+for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => process.exit(2))
+
 let port = 9_000
 
 const start = async ({ args, isReady, project, seat }) => {

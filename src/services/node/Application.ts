@@ -20,6 +20,9 @@ export interface ApplicationService {
 }
 
 export class Application extends Context.Tag("hostless/Application")<Application, ApplicationService>() {
-  static readonly layer = ({ name, rules, shape = 0, version }: ApplicationService): Layer.Layer<Application> =>
-    Layer.succeed(Application, { name, shape, version, ...rules && { rules } })
+  static readonly layer = (application: ApplicationService): Layer.Layer<Application> => {
+    // A parameter's pattern would name the internal field in the published types.
+    const { name, rules, shape = 0, version } = application
+    return Layer.succeed(Application, { name, shape, version, ...rules && { rules } })
+  }
 }

@@ -65,7 +65,11 @@ slow(it)(
       yield* first.kill
       yield* Effect.sleep(dayMs)
       yield* pool(game)
-      yield* until(Effect.succeed(effects), (all) => all.length === 1)
+      // The outage postpones the deadline until two minutes after its end, and the room then has to wake.
+      yield* Effect.sleep(119_000)
+      assert.isEmpty(effects)
+      yield* Effect.sleep(3_000)
+      assert.lengthOf(effects, 1)
     })
   )
 )

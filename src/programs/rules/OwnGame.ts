@@ -66,12 +66,18 @@ const describe = (path: string, error: unknown): string =>
 
 const loadFailure = (file: string, error: unknown): string => {
   const code = Predicate.hasProperty(error, "code") ? error.code : null
+  const needsBundler = `Node cannot run ${file} without a bundler. Run "npm install --save-dev vite" in its project.`
   if (
     typeof code === "string" && /^ERR_(?:UNKNOWN_FILE_EXTENSION|IMPORT_A\w+_MISSING|UNSUPPORTED_TYPESCRIPT)/.test(code)
   ) {
     return /\.[cm]?[jt]sx?$/.test(file)
-      ? `Node cannot run ${file} without a bundler. Run "npm install --save-dev vite" in its project.`
+      ? needsBundler
       : `${file} is not a JavaScript or TypeScript module.`
+  }
+  // Node runs simple TypeScript itself, but knows neither aliases nor imports without an extension.
+  const isUnresolved = code === "ERR_MODULE_NOT_FOUND" || code === "ERR_UNSUPPORTED_DIR_IMPORT"
+  if (isUnresolved && /\.[cm]?ts$/.test(file) && ProjectVite.find(resolve(file)).vite === null) {
+    return `${(error as Error).message}. If that import is right, ${needsBundler}`
   }
   return error instanceof Error && error.constructor === Error
     ? error.message

@@ -9,6 +9,7 @@ import { parseCode } from "../../protocol/Unlisted.ts"
 import { ClientError } from "../client/ClientError.ts"
 import { errorOf, joinByCode } from "../client/tab/CodeJoin.ts"
 import { type CodePlace, offerWhile } from "../client/tab/CodeOffer.ts"
+import { type EarlyWorker, startEarly } from "../client/tab/EarlyWorker.ts"
 import * as Link from "../client/tab/Link.ts"
 import type { NodeInTab } from "../client/tab/NodeInTab.ts"
 import { browserPage, hasWebRtc, type Page } from "../client/tab/Page.ts"
@@ -82,18 +83,6 @@ const reloadForOtherLinks = (node: () => NodeInTab | null): void =>
     if (!isSame) location.reload()
   })
 
-/** Starts the first Worker at once, so that it loads while the player reads the start screen. */
-const workers = (folder: string) => {
-  const early = [siteWorker(folder)]
-  let failure: string | null = null
-  early[0]!.addEventListener("error", ({ message }) => failure = message || `Cannot load ${folder}node.js.`)
-  const take = (): Worker => {
-    if (failure !== null) throw new Error(failure)
-    return early.pop() ?? siteWorker(folder)
-  }
-  return { take, discard: (): void => early.pop()?.terminate() }
-}
-
 const placeOf = ({ game = document.title, relays }: Awaited<ReturnType<typeof readSite>>) => (
   { page: browserPage(), relays, game }
 )
@@ -109,11 +98,12 @@ const start = async (
   const folder = siteFolder()!
   const page = browserPage()
   let node = null as NodeInTab | null
-  let worker = null as ReturnType<typeof workers> | null
+  let worker = null as EarlyWorker | null
   reloadForOtherLinks(() => node)
   let failure: Card | null = null
   try {
-    worker = workers(folder)
+    // It loads while the player reads the start screen.
+    worker = startEarly((needsEngine) => siteWorker(folder, needsEngine))
     const [site, { notices, overlay }] = await Promise.all([readSite(folder), parts()])
     const place = placeOf(site)
     failure = cards.unusable("unsupported")

@@ -10,6 +10,7 @@ import type { HostOptions, TabRoom } from "../HostOptions.ts"
 import type { Announce } from "../RoomNotices.ts"
 import { absenceWords } from "./AbsenceWords.ts"
 import { errorOf, joinByCode } from "./CodeJoin.ts"
+import type { StartWorker } from "./EarlyWorker.ts"
 import { type CodePlace, offerWhile } from "./CodeOffer.ts"
 import * as Link from "./Link.ts"
 import { browserPage, type Page } from "./Page.ts"
@@ -40,7 +41,7 @@ const askInPlainDialog = (absence: Absence | null): void => {
 
 /** What the site provides where the app's options are silent. */
 export interface Defaults extends SiteSettings {
-  readonly worker: () => Worker
+  readonly worker: StartWorker
   readonly onAbsence: (absence: Absence | null) => void
   readonly announce?: Announce | undefined
 }
@@ -137,7 +138,7 @@ export const hostInBrowser = async <G extends AnyGame>(
     ? { relays: [], iceServers: [], timeouts: {}, worker: options.worker!, onAbsence: askInPlainDialog }
     : {
       ...await readSite(folder),
-      worker: () => siteWorker(folder),
+      worker: (needsEngine) => siteWorker(folder, needsEngine),
       onAbsence: (absence) => void loadShell(folder).then(({ ask }) => ask(absence), () => askInPlainDialog(absence)),
       announce: (rollback) => void loadShell(folder).then(({ announce }) => announce(rollback))
     }

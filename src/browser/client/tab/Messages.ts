@@ -4,7 +4,7 @@ import type { ReplicaCount } from "../../../core/tab/ReplicaCount.ts"
 import type { TabState } from "../../../protocol/Heartbeat.ts"
 import type { Visitor } from "../../../protocol/Party.ts"
 
-/** The name of a Worker that will probably start a game, and so loads its engine at once. */
+/** The name of a Worker that will probably run the game, and so loads its engine at once. */
 export const foundersWorker = "hostless founder"
 
 export interface Start {

@@ -16,6 +16,7 @@ import { ClientError } from "../ClientError.ts"
 import { Listeners } from "../Listeners.ts"
 import { randomToken, type StorageLike } from "../TabStore.ts"
 import type { Endpoint, Transport } from "../Transport.ts"
+import { startEarly, type StartWorker } from "./EarlyWorker.ts"
 import * as Link from "./Link.ts"
 import type { Answer, Order } from "./Messages.ts"
 import { type Ending, NodeRun, type Owner } from "./NodeRun.ts"
@@ -123,6 +124,8 @@ export class NodeInTab implements Owner {
   private progress!: Progress
   /** Set from the decision to restart until the new run has begun. */
   private restarting: Promise<void> | null = null
+  /** Set during a move, whose request may arrive several times. */
+  private moving: Promise<void> | null = null
   private readonly changes = new Listeners<TabStatus>()
   private readonly running = new AbortController()
   private isStopping = false
@@ -130,7 +133,7 @@ export class NodeInTab implements Owner {
   private constructor(
     readonly page: Page,
     readonly settings: SiteSettings,
-    private readonly worker: () => Worker,
+    private readonly worker: StartWorker,
     private readonly found: Found
   ) {
     const { signal } = this.running
@@ -149,7 +152,7 @@ export class NodeInTab implements Owner {
   static async start(
     page: Page,
     settings: SiteSettings,
-    worker: () => Worker,
+    worker: StartWorker,
     found: Found,
     isNew: boolean
   ): Promise<NodeInTab> {
@@ -263,9 +266,7 @@ export class NodeInTab implements Owner {
     const invitation = Invitation.create()
     const answer = await this.order({ path: "api/party/move", body: Redacted.value(invitation) })
     if (!answer.isDone) return answer
-    // Play goes on until the others restart too.
-    await sleep(this.page.clock, confirmMs)
-    await this.restart({ invitation, match: "" }, "move")
+    await this.moveTo(invitation)
     await this.order({ path: "api/members/unlock", body: "" })
     return answer
   }
@@ -278,10 +279,7 @@ export class NodeInTab implements Owner {
 
   readonly own = (): Own => this.progress.own
 
-  readonly moved = (invitation: string): void =>
-    void sleep(this.page.clock, confirmMs).then(() =>
-      this.restart({ invitation: Redacted.make(invitation), match: "" }, "move")
-    )
+  readonly moved = (invitation: string): void => void this.moveTo(Redacted.make(invitation))
 
   readonly changed = (): void => {
     const { facts, isOver } = this.run
@@ -302,7 +300,18 @@ export class NodeInTab implements Owner {
     void this.restart(place, match === null ? "found" : "switch")
   }
 
-  private restart(place: Place, how: "found" | "switch" | "move"): Promise<void> {
+  /** Play continues until the others restart too. Meanwhile the next Worker loads, which shortens the pause. */
+  private moveTo(invitation: Invitation.Invitation): Promise<void> {
+    this.moving ??= (async () => {
+      const next = startEarly(this.worker, true)
+      await sleep(this.page.clock, confirmMs)
+      await this.restart({ invitation, match: "" }, "move", next.take)
+      next.discard()
+    })().finally(() => this.moving = null)
+    return this.moving
+  }
+
+  private restart(place: Place, how: "found" | "switch" | "move", worker = this.worker): Promise<void> {
     if (this.isStopping || this.run.isOver) return Promise.resolve()
     this.restarting ??= (async () => {
       const { progress, run } = this
@@ -315,7 +324,7 @@ export class NodeInTab implements Owner {
       this.report({ ...starting, isSaved: this.status.isSaved }, noParty)
       await run.ended
       if (how !== "move") run.slot.update({ isLeft: true })
-      await this.begin(place, how === "move" ? { keep: run.slot.name } : how, back)
+      await this.begin(place, how === "move" ? { keep: run.slot.name } : how, back, worker)
       if (how === "move") rememberMove(this.run.slot, old, place.invitation)
       this.restarts.emit(how === "move" ? "moved" : hadPlay ? "abandoned" : "switched")
     })().catch(({ message }: Error) => this.end({ failure: message })).finally(() => this.restarting = null)
@@ -323,7 +332,12 @@ export class NodeInTab implements Owner {
   }
 
   /** `back` is the match to return to if nobody is left in this one. */
-  private async begin({ invitation, match }: Place, how: Slots.Choice, back: string | null): Promise<void> {
+  private async begin(
+    { invitation, match }: Place,
+    how: Slots.Choice,
+    back: string | null,
+    worker = this.worker
+  ): Promise<void> {
     const { page } = this
     const lost = (): void => this.run.end("Another tab has taken over this tab's seat.")
     const slot = await Slots.take(page, { topic: Invitation.keysOf(invitation).topic, match }, how, lost)
@@ -331,7 +345,7 @@ export class NodeInTab implements Owner {
     this.place = { invitation, match: slot.match }
     this.link = Link.show(page, { ...this.place, inviter: this.inviter }, before)
     try {
-      this.run = new NodeRun(this, this.worker(), this.place, slot, typeof how === "object")
+      this.run = new NodeRun(this, worker(), this.place, slot, typeof how === "object")
     } catch (error) {
       slot.release()
       throw error

@@ -27,5 +27,5 @@ export const readSite = async (
 }
 
 /** Starts the Worker that `hostless build` wrote. Like `loading.js`, it takes a page without an invitation for a founder's. */
-export const siteWorker = (folder: string): Worker =>
-  new Worker(`${folder}node.js`, { type: "module", name: /h1-/i.test(location.href) ? "hostless" : foundersWorker })
+export const siteWorker = (folder: string, needsEngine = !/h1-/i.test(location.href)): Worker =>
+  new Worker(`${folder}node.js`, { type: "module", name: needsEngine ? foundersWorker : "hostless" })

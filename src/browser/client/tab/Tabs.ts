@@ -6,6 +6,7 @@ import { Redacted } from "effect"
 import * as Invitation from "../../../protocol/Invitation.ts"
 import type { Found } from "../../../protocol/InvitationLink.ts"
 import { MatchIndex } from "../saved/MatchIndex.ts"
+import type { StartWorker } from "./EarlyWorker.ts"
 import * as Link from "./Link.ts"
 import { NodeInTab } from "./NodeInTab.ts"
 import type { Page } from "./Page.ts"
@@ -14,7 +15,7 @@ import * as Slots from "./Slots.ts"
 
 export interface Setup extends SiteSettings {
   /** Called for each run of the node. */
-  readonly worker: () => Worker
+  readonly worker: StartWorker
   /** Null to start a new game. */
   readonly found: Found | null
 }

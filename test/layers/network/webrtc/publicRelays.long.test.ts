@@ -99,6 +99,8 @@ const room = Effect.gen(function*() {
     yield* Effect.sleep(2_000)
   }
   const [connections, epoch, joining] = [created(), players[0]!.epoch(), counts()]
+  // A tab outside the pair sees a plain tick one tick late, but at once if somebody joins. Count from a steady pace.
+  yield* Effect.sleep(4_000)
 
   for (let minute = 0; minute < minutes; minute++) {
     const before = players.map(({ moves }) => moves())

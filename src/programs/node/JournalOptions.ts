@@ -15,7 +15,7 @@ export const all = {
   journalSync: OptionChecks.optional(
     Options.choice("journal-sync", ["100ms", "actions", "ack", "off"]),
     "WHEN",
-    "what waits for the storage, and so survives a power cut; actions: everything but plain ticks; ack: everything; off: nothing; 100ms: like actions, but nothing waits for PostgreSQL, and \"play\" continues unsaved on a full disk; with a majority, actions always wait (default: actions, or 100ms for \"play\")"
+    "what waits for the storage, and so survives a power cut; actions: everything but plain ticks; ack: everything; off: nothing; 100ms: like actions, but nothing waits for PostgreSQL, and \"play\" continues unsaved on a full disk; with a majority, moves always wait (default: actions, or 100ms for \"play\")"
   ),
   journalKeep: OptionChecks.optional(
     OptionChecks.parsed("journal-keep", "a size or a number of days, such as 500MB or 30d", parseKeep),

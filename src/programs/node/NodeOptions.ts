@@ -234,10 +234,7 @@ export const all = {
       }.`
   ).pipe(
     Options.withPseudoName("ORIGIN"),
-    Options.withDescription(
-      "lets an app that is served from this origin connect, if it has the key; repeatable. "
-        + "With an origin on another machine, local requests need the key too"
-    )
+    Options.withDescription("lets an app that is served from this origin connect, if it has the key; repeatable")
   ),
   allowEmbed: allowEmbed("lets this site show the page in a frame; repeatable (default: no other site may)"),
   logFile: OptionChecks.optional(

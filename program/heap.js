@@ -2,7 +2,7 @@
  * Sizes a server's heap by its load. V8 lets the young generation grow to its maximum during start-up, and lets garbage
  * pile up to several times the live data. A fixed small heap, however, would cost a large world much CPU time.
  */
-import { constants, eventLoopUtilization, PerformanceObserver } from "node:perf_hooks"
+import { constants, performance, PerformanceObserver } from "node:perf_hooks"
 import { getHeapSpaceStatistics, getHeapStatistics, setFlagsFromString } from "node:v8"
 import { runInNewContext } from "node:vm"
 import { setFlag } from "./v8.js"
@@ -69,10 +69,10 @@ const cpuMs = () => {
 
 /** Frees what the start has left behind, in the first second in which the server is idle. V8 would keep those pages. */
 const compactWhenIdle = (secondsLeft = 60) => {
-  const before = eventLoopUtilization()
+  const before = performance.eventLoopUtilization()
   const decide = () => {
     if (secondsLeft === 0 || getHeapStatistics().used_heap_size > compactedBytesMax) return
-    if (eventLoopUtilization(before).utilization > 0.1) return compactWhenIdle(secondsLeft - 1)
+    if (performance.eventLoopUtilization(before).utilization > 0.1) return compactWhenIdle(secondsLeft - 1)
     setFlagsFromString("--expose-gc")
     const collect = runInNewContext("gc")
     setFlagsFromString("--no-expose-gc")

@@ -78,6 +78,8 @@ export interface State {
   readonly mute: ReadonlySet<PeerId>
   /** Set once only the rules have kept the sync from completing. */
   readonly isWaiting?: true
+  /** Set while the winner of a heal waits for its pair. It fetches nothing, because the loser's log may rank higher. */
+  readonly hasWon?: boolean
 }
 
 export type Input =
@@ -87,8 +89,11 @@ export type Input =
   | { readonly _tag: "there"; readonly peer: PeerId }
   /** The peer's link is down, or it is suspected. */
   | { readonly _tag: "gone"; readonly peer: PeerId }
-  /** The reign has begun. `whole`: it continues reigns that ended by consent, which spares the sync unless there is a quorum. */
-  | { readonly _tag: "accepted"; readonly whole: boolean }
+  /**
+   * The reign has begun. `whole`: it continues reigns that ended by consent, which spares the sync unless there is a quorum.
+   * `isHeal`: it continues this node's own reign after a split.
+   */
+  | { readonly _tag: "accepted"; readonly whole: boolean; readonly isHeal: boolean }
   | { readonly _tag: "answered"; readonly from: PeerId; readonly heads: ReadonlyArray<Head>; readonly forgot: boolean }
   /**
    * A room has arrived from a peer. `head` corrects that peer's earlier answer, and this node's log has caught up with
@@ -133,6 +138,8 @@ export interface Context {
   readonly isUnusable?: (peer: PeerId, head: Head) => boolean
   /** A peer that can hold nothing that was shown and that this node lacks. Its answer is not awaited. */
   readonly formerPartner?: PeerId | null | undefined
+  /** Whether this node is in a pair, and does not know yet which of the two continues. */
+  readonly awaitsPair?: boolean | undefined
   /** Set if this node restarted from its journal. */
   readonly restart?: ColdStart.Restart | null
   /**
@@ -179,10 +186,10 @@ export const step = (state: State, input: Input, context: Context): Step => {
       return settle(state.stage === "over" || state.isWaiting ? without(state, input.peer) : state, context)
     case "accepted": {
       if (state.stage === "over") return { state, outputs: [] }
+      const isWhole = input.whole && state.quorum === null
       const begun: State = { ...state, stage: "begun" }
-      return input.whole && state.quorum === null && context.mayBegin?.([]) !== false
-        ? over(begun)
-        : settle(begun, context)
+      if (isWhole && context.mayBegin?.([]) !== false) return over(begun)
+      return settle(isWhole && input.isHeal ? { ...begun, hasWon: true } : begun, context)
     }
     case "answered": {
       const { forgot, from, heads } = input
@@ -245,6 +252,12 @@ export const awaited = (
 /** Once a majority, or else every awaited peer, has answered, fetches the longest logs and then completes the sync. */
 const settle = (state: State, context: Context): Step => {
   if (state.stage !== "begun") return { state, outputs: [] }
+  if (state.hasWon === true) {
+    if (context.awaitsPair === true) return { state, outputs: [] }
+    // If the partner has continued instead, it may have shown moves that this node has to fetch.
+    const decided: State = { ...state, hasWon: false }
+    return context.mayBegin?.([]) !== false ? over(decided) : settle(decided, context)
+  }
   const { fetching, quorum, sinceMs } = state
   // A link whose stream has stalled must be closed before the sync gives up on its peer, as on a LAN.
   const withinMs = areNarrow(context.health.values(), 1)

@@ -18,6 +18,8 @@ class Host {
   state: Sync.State
   nowMs = 0
   hasRules = true
+  /** Between tabs, only a node that is `alone` may begin. */
+  membership: "alone" | "paired" | "out" = "alone"
   readonly health = new Map<PeerId, { readonly state: "up" | "suspect"; readonly silentMs?: number }>()
   readonly heads = new Map<RoomId, Head>()
 
@@ -46,7 +48,8 @@ class Host {
     const { outputs, state } = Sync.step(this.state, input, {
       nowMs,
       health,
-      mayBegin: () => this.hasRules,
+      mayBegin: () => this.hasRules && this.membership === "alone",
+      awaitsPair: this.membership === "paired",
       head: (room) => heads.get(room)
     })
     this.state = state
@@ -54,8 +57,8 @@ class Host {
     return outputs
   }
 
-  accepted(whole = false) {
-    return this.step({ _tag: "accepted", whole })
+  accepted(whole = false, isHeal = false) {
+    return this.step({ _tag: "accepted", whole, isHeal })
   }
 
   answered(from: PeerId, heads: ReadonlyArray<Head>, forgot = false) {
@@ -80,6 +83,30 @@ const nothing: ReadonlyArray<Sync.Output> = []
 const begin: ReadonlyArray<Sync.Output> = [{ _tag: "begin" }]
 const ask = (...peers: ReadonlyArray<PeerId>): ReadonlyArray<Sync.Output> => [{ _tag: "ask", peers }]
 const fetch = (peer: PeerId, room = main): ReadonlyArray<Sync.Output> => [{ _tag: "fetch", peer, room }]
+
+describe("a host that wins a heal while it has a partner", () => {
+  /** C is on the side that has lost, and its log has the higher epoch. */
+  const winner = () => {
+    const host = new Host([b, c], [head(2, 50)])
+    host.membership = "paired"
+    assert.deepStrictEqual(host.accepted(true, true), nothing)
+    assert.deepStrictEqual(host.answered(b, [head(2, 50)]), nothing)
+    assert.deepStrictEqual(host.answered(c, [head(34, 90)]), nothing)
+    return host
+  }
+
+  it("continues its own log once it is the only member", () => {
+    const host = winner()
+    host.membership = "alone"
+    assert.deepStrictEqual(host.step({ _tag: "ask" }), begin)
+  })
+
+  it("fetches the newest log if the partner has continued without it", () => {
+    const host = winner()
+    host.membership = "out"
+    assert.deepStrictEqual(host.step({ _tag: "ask" }), fetch(c))
+  })
+})
 
 describe("a new host asks", () => {
   it("every live peer, and repeats for those that have not answered", () => {

@@ -81,7 +81,7 @@ const follow = (context: HostContext.HostContext, { step }: Syncing.Syncing, sta
       standing.over.some(({ host }) => context.deploying.deploy.hasOtherRules(host))
     const whole = standing.over.length > 0 && !isPassedOn
       && standing.over.every((ended) => ended.host !== self || equals(ended, context.synced))
-    yield* step(hosting, { _tag: "accepted", whole })
+    yield* step(hosting, { _tag: "accepted", whole, isHeal: standing.cause === "heal" })
   })
 }
 

@@ -44,6 +44,8 @@ export interface PairHooks {
   readonly partner: () => PeerId | null
   /** The member without which this node has continued, while it is alone. */
   readonly formerPartner: () => PeerId | null
+  /** Whether this node is a member, but not yet the only one. */
+  readonly isUndecided: () => boolean
   /** Whether this node is the only member. If not, it asks the peers whose logs it has `read` to make way. */
   readonly mayBegin: (hosting: Hosting, read: ReadonlyArray<PeerId>) => boolean
 }

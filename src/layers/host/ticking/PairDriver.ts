@@ -151,12 +151,15 @@ export const start = Effect.fnUntraced(
     yield* election.watch(inline(() => post()))
     yield* detector.watch(inline(() => post()))
 
+    const isAlone = (): boolean =>
+      member.membership?._tag === "alone" && pairing.membership?._tag === "alone" && awaited === null
     const hooks: PairHooks = {
       look: post,
       partner: () => pairing.partner,
       formerPartner: () => member.holdsAll ? member.partedFrom : null,
+      isUndecided: () => member.membership !== null && member.membership._tag !== "out" && !isAlone(),
       mayBegin: ({ reign }, read) => {
-        if (member.membership?._tag === "alone" && pairing.membership?._tag === "alone" && awaited === null) return true
+        if (isAlone()) return true
         post((one) => one.want(reign, read))
         return false
       }

@@ -290,6 +290,7 @@ export const make = (
         health,
         restart: rooms.restart,
         formerPartner: context.pair?.formerPartner(),
+        awaitsPair: context.pair?.isUndecided(),
         mayBegin: (read) => context.pair?.mayBegin(hosting, read) !== false && ChangingRules.mayBegin(context),
         isUnusable: (peer, head) => unusable.isUnusable(hosting, peer, head),
         head: (room) => store.head(room)

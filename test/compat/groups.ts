@@ -40,7 +40,7 @@ const resumed = (nodes: ReadonlyArray<RealNode>) =>
   untilAll(
     "a hosted room whose players are away",
     nodes,
-    (status, all) => agreed(status, all) && status.rooms.length > 0 && status.players.every(({ away }) => away),
+    (status, all) => agreed(status, all) && status.players.length > 0 && status.players.every(({ away }) => away),
     patience
   )
 

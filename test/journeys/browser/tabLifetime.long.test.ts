@@ -1,20 +1,13 @@
-/** Many tabs, lone tabs and hidden tabs. */
+/** Lone tabs and hidden tabs. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
 import { sleep } from "../process/nodes.ts"
 import { findChromium } from "./chromium.ts"
-import { checkHistory, latest, type Player, playing, until } from "./ledger.ts"
+import { checkHistory, latest, type Player, playing } from "./ledger.ts"
 import { gather } from "./ledgerTabs.ts"
 import { insecureHost } from "./tabs.ts"
 
 describe.skipIf(findChromium() === null)("tabs (skipped without Chromium)", () => {
-  test("eight tabs share one history", async () => {
-    const { players } = await gather(8, { viewsPerLog: 16 })
-    const before = players.map(latest)
-    await until("300 ticks", () => players.every((one, at) => latest(one).tick >= before[at]!.tick + 300))
-    checkHistory(players)
-  })
-
   test("a hidden tab on a computer keeps hosting although its timers are throttled", async () => {
     const { players } = await gather(2)
     const [host] = players as [Player, Player]

@@ -14,7 +14,7 @@ import { listed } from "./peers.ts"
 /** The migration of a room with this move never returns. */
 export const poison = -13
 
-/** Version 2 has another state and other effects, but the same view. */
+/** Version 2 has another state, but the same view. */
 const rules = (ordering: string, version: number) => `import { game, move, Schema } from "hostless/games"
 const [wrap, unwrap] = ${
   version === 1 ? "[(moves) => moves, (moves) => moves]" : "[(moves) => ({ moves }), ({ moves }) => moves]"
@@ -31,7 +31,7 @@ export default game({
   moves: {
     play: move(Schema.Int, (state, number, ctx) => {
       unwrap(state).push(number)
-      for (const effect of [${version === 1 ? "" : "-1, "}number]) ctx.emit(effect)
+      ctx.emit(number)
     })
   }
 })`
@@ -39,10 +39,9 @@ export default game({
 const server = (sink: string) => `import { appendFileSync } from "node:fs"
 export default { onEffect: (move, { key }) => appendFileSync(${JSON.stringify(sink)}, move + " " + key + "\\n") }`
 
-const flags = { Raft: [], quorum: ["--quorum"], committed: [] }
 export const patiently = { timeoutMs: 90_000 }
 
-export const threeServers = (kind: keyof typeof flags) => {
+export const threeServers = (kind: "Raft" | "committed") => {
   const sink = join(temporaryDirectory(), "effects")
   writeFileSync(sink, "")
   const release = (version: number) =>
@@ -63,8 +62,7 @@ export const threeServers = (kind: keyof typeof flags) => {
       ...`--discovery-port ${new Lan().discoveryPort} --control-port 50010`.split(" "),
       ...Object.entries({ "--game": file, "--server": join(file, "../server.mjs"), "--data-dir": disk })
         .flat(),
-      ...listed(Array.from(machines.values(), (peer) => peer.ip)),
-      ...flags[kind]
+      ...listed(Array.from(machines.values(), (peer) => peer.ip))
     ]
     nodes[name] = await new RealNode(name, ip, args, { ...relaxed(), ...keptSeats }).up()
   }

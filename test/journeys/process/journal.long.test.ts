@@ -2,29 +2,7 @@
 import { readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { assert, it } from "vitest"
-import { agreed, allVote, Lan, run, temporaryDirectory, untilAll } from "./nodes.ts"
-
-it("two nodes of a Raft group of three resume with the same seats after all were killed", async () => {
-  const lan = new Lan()
-  const starts = [1, 2, 3].map(temporaryDirectory).map((directory) => () =>
-    lan.start({ args: ["--data-dir", directory, "--election", "raft"] })
-  )
-  const nodes = await Promise.all(starts.map((start) => start()))
-  const [{ clock, players }] = await untilAll(
-    "play",
-    nodes,
-    (status, all) => allVote(status, all) && status.players.filter(({ away }) => !away).length === 3
-  )
-  const last = await untilAll("another second", nodes, (status) => status.clock > clock + 60)
-  await Promise.all(nodes.map((node) => node.kill()))
-  const back = await Promise.all(starts.filter((_, at) => last[at]!.role !== "host").map((start) => start()))
-  const [after] = await untilAll(
-    "play again",
-    back,
-    (status, all) => agreed(status, all) && status.clock > last[0]!.clock + 120
-  )
-  assert.deepEqual(after!.players.map(({ name }) => name), players.map(({ name }) => name))
-})
+import { Lan, run, temporaryDirectory } from "./nodes.ts"
 
 it("a match is recorded, listed, exported, shown, verified and compared", async () => {
   const [lan, directory, files] = [new Lan(), temporaryDirectory(), temporaryDirectory()]

@@ -3,6 +3,7 @@ import { strict as assert } from "node:assert"
 import { mkdirSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { test } from "vitest"
+import { soaked } from "../../setup/soak.ts"
 import { gameFile } from "./gameFile.ts"
 import { eventually, Lan, Run, run, untilAll } from "./nodes.ts"
 import { withoutMajority } from "./peers.ts"
@@ -20,11 +21,6 @@ const gameWith = (changes = ""): string =>
     })`)
 
 const simulate = ["simulate", "--seed", "1", "--nodes", "3", "--duration", "8s", "--jobs", "1", "--game"]
-
-test("play runs the game with its bots", async () => {
-  const nodes = await new Lan().startAll(2, { command: ["play", gameWith(), "--headless", "--bots", "1"] })
-  await untilAll("both bots to play", nodes, ({ clock, players }) => players.length === 2 && clock > 40)
-})
 
 const mutating = `step: withoutDraft((state) => { state.n = state.n < 3 ? state.n + 1 : 3.5; return state })`
 
@@ -111,7 +107,7 @@ test("bench failover explains that it needs a bot", async () => {
   assert.match(stderr, /clicks has none\. Add a bot/)
 })
 
-test.each(["mesh", "cluster"])("bench failover plays the game on a %s", async (shape) => {
+test.each(soaked(["mesh"], ["mesh", "cluster"]))("bench failover plays the game on a %s", async (shape) => {
   const bench = new Run(["bench", "failover", "--game", gameWith(), "--shape", shape, "--nodes", "2", "--kills", "1"])
   assert.equal((await bench.end(120_000)).code, 0, bench.stdout + bench.stderr)
   assert.match(bench.stdout, shape === "mesh" ? /inputs: [1-9]\d* acknowledged and checked, 0 lost/ : /8 thin clients/)

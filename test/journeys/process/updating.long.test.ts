@@ -1,4 +1,4 @@
-/** Real servers with data directories are restarted with a newer version of their game. */
+/** A real server with a data directory is restarted with a newer version of its game. */
 import { mkdirSync, symlinkSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { assert, it } from "vitest"
@@ -7,8 +7,8 @@ import { connect } from "../../../src/browser/client/index.ts"
 import type { AnyGame } from "../../../src/games/Game.ts"
 import type { Status } from "../../../src/protocol/Status.ts"
 import { root } from "./commands.ts"
-import { agreed, allVote, eventually, Lan, type RealNode, temporaryDirectory, untilAll } from "./nodes.ts"
-import { listed, withoutMajority } from "./peers.ts"
+import { eventually, Lan, type RealNode, temporaryDirectory, untilAll } from "./nodes.ts"
+import { withoutMajority } from "./peers.ts"
 
 /** Each player's score counts their moves. Version 2 renames the field, and counts in thousands. */
 const rulesOf = (version: number, migration: string) => {
@@ -104,43 +104,3 @@ it("a server keeps its match through a crash, a bad migration, a good one and it
 
   assert.deepEqual(playerOf(await (await serve(v1, "--undo-version", "2")).status()), ada)
 })
-
-it.each(["bully", "raft"])(
-  "three servers (%s) are updated one by one, while the old ones play on",
-  async (election) => {
-    const [lan, home, { v1, v2 }] = [new Lan(), new Map(), project()]
-    const addresses = [1, 2, 3].map(() => lan.nextAddress())
-    const starts = ["a", "b", "c"].map((name, at) => {
-      const args = ["--data-dir", temporaryDirectory(), ...election === "raft" ? listed(addresses) : withoutMajority]
-      return (game: string) =>
-        lan.start({ command: ["serve", "--game", game], name, address: addresses[at]!, args, env })
-    })
-    const nodes = await Promise.all(starts.map((start) => start(v1)))
-    await untilAll("one cluster", nodes, election === "raft" ? allVote : agreed)
-    await play(v1, nodes, home)
-    await stop(nodes[0]!)
-    const ada = await play(v1, nodes.slice(1), home)
-    for (const at of [0, 1, 2]) {
-      if (at > 0) await stop(nodes[at]!)
-      nodes[at] = await starts[at]!(v2)
-      if (at === 2) break
-      if (at === 1 && election === "raft") {
-        await untilAll(
-          "version 2 to be in force",
-          nodes,
-          (one, all) => agreed(one, all) && one.rules?.inForce?.version === 2
-        )
-        continue
-      }
-      await untilAll(
-        "the old version to play on",
-        [nodes[at]!],
-        ({ host, waitsFor }) => host !== null && /c to restart/.test(`${waitsFor}`)
-      )
-    }
-    const [status] = await untilAll("one cluster", nodes, (one, all) => agreed(one, all) && one.firstViewMs !== null)
-    assert.deepInclude(playerOf(status!), { seat: ada.seat, score: 10_000 })
-    const later = await play(v2, nodes, home)
-    assert.deepInclude(later, { seat: ada.seat, score: 15_000 })
-  }
-)

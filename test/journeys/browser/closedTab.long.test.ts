@@ -2,6 +2,7 @@
 import { strict as assert } from "node:assert"
 import { join } from "node:path"
 import { describe, test } from "vitest"
+import { soaked } from "../../setup/soak.ts"
 import { Lan } from "../process/nodes.ts"
 import { browsing } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
@@ -13,7 +14,7 @@ import { plays, seatsAt, server } from "./updatedServers.ts"
 describe.skipIf(findChromium() === null)("a closed tab (skipped without Chromium)", () => {
   const browser = browsing({ webgl: false })
 
-  test.each(["party", "arena", "cards"])(
+  test.each(soaked(["party", "arena"], ["party", "arena", "cards"]))(
     "%s continues from the bare address, and offers to play here",
     async (name) => {
       const project = await builtTemplate(name)

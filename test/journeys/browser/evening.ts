@@ -67,23 +67,27 @@ export const evening = (name: string, orders: ReadonlyArray<Order>, frontEnd: Fr
   void describe.skipIf(findChromium() === null)(`an evening in ${name} (skipped without Chromium)`, () => {
     const asks = (page: Page) => page.locator("dialog[open][data-card=absent]")
 
-    test("loses nothing when the friends leave and return", async () => {
-      const { leave, open, pages } = await friends(frontEnd)
-      for (const order of orders) {
-        const checks = await leave()
-        for (const [at, who] of order.entries()) {
-          const page = await open(who)
-          if (order.indexOf(cleo) <= at) await entered(page)
-          else await asks(page).filter({ hasText: /Waiting for.*Cleo/ }).waitFor()
+    if (orders.length > 0) {
+      test("loses nothing when the friends leave and return", async () => {
+        const { leave, open, pages } = await friends(frontEnd)
+        for (const order of orders) {
+          const checks = await leave()
+          for (const [at, who] of order.entries()) {
+            const page = await open(who)
+            if (order.indexOf(cleo) <= at) await entered(page)
+            else await asks(page).filter({ hasText: /Waiting for.*Cleo/ }).waitFor()
+          }
+          for (const page of pages()) {
+            await entered(page)
+            checks.push(await frontEnd.play(page))
+            for (const has of checks) {
+              await eventually(`all play in order ${order}`, async () => await has(page) || null)
+            }
+          }
+          for (const page of pages()) assert.equal(await page.locator(frontEnd.notice).count(), 0)
         }
-        for (const page of pages()) {
-          await entered(page)
-          checks.push(await frontEnd.play(page))
-          for (const has of checks) await eventually(`all play in order ${order}`, async () => await has(page) || null)
-        }
-        for (const page of pages()) assert.equal(await page.locator(frontEnd.notice).count(), 0)
-      }
-    })
+      })
+    }
 
     test("tells everybody who lost play after Ada has continued alone", async () => {
       const { leave, open, pages } = await friends(frontEnd)

@@ -2,12 +2,13 @@ import { join } from "node:path"
 import { soaked } from "../../setup/soak.ts"
 import { complete } from "../process/commands.ts"
 import { node, program } from "../process/nodes.ts"
-import { ada, bo, cleo, evening, everyOrder } from "./evening.ts"
+import { evening, everyOrder } from "./evening.ts"
 import { copyTemplate, say, sitDown } from "./templatePages.ts"
 
 let lines = 0
 
-evening("cards", soaked([[ada, bo, cleo]], everyOrder), {
+// `cards.journey.test.ts` and `nextDay.long.test.ts` have the returns that lose nothing.
+evening("cards", soaked([], everyOrder), {
   build: async (relay) => {
     const project = copyTemplate("cards")
     await complete(project, node, program, "build", "./game.ts", "--relay", relay)

@@ -3,6 +3,7 @@ import assert from "node:assert/strict"
 import { copyFileSync, readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { describe, test } from "vitest"
+import { soaked } from "../../setup/soak.ts"
 import { browsing } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 import { edit, installTemplate, serveProject } from "./templateProject.ts"
@@ -12,7 +13,7 @@ const example = (name: string): URL => new URL(`../../../docs/examples/shooter/$
 describe.skipIf(findChromium() === null)("the shooter (skipped without Chromium)", () => {
   const { open } = browsing({ webgl: false })
 
-  test("a perfect aim hits and a near miss misses, at round trips of 100 and 150 ms", async () => {
+  test("a perfect aim hits and a near miss misses, at round trips of up to 150 ms", async () => {
     const project = await installTemplate("blank")
     copyFileSync(example("game.ts"), join(project, "game.ts"))
     edit(
@@ -52,7 +53,7 @@ describe.skipIf(findChromium() === null)("the shooter (skipped without Chromium)
         return hits() - before
       })()`)
     let total = 0
-    for (const roundTripMs of [100, 150]) {
+    for (const roundTripMs of soaked([150], [100, 150])) {
       await ada.page.evaluate(`network.conditions.delay = ${roundTripMs / 2}`)
       await ada.page.waitForTimeout(2_000)
       const [hits, misses] = [await fire(100, 0), await fire(15, 14) + await fire(15, -14)]

@@ -8,6 +8,7 @@ import type { Browser, BrowserContextOptions, Page } from "playwright-core"
 import { afterAll, assert, beforeAll, describe, it, onTestFinished } from "vitest"
 import { deadLinks } from "../../../site/deadLinks.js"
 import { built, documents, pageOf, root } from "../../../site/documents.js"
+import { soaked } from "../../setup/soak.ts"
 import { barriers } from "./axe.ts"
 import { findChromium, launch } from "./chromium.ts"
 
@@ -102,7 +103,9 @@ describe.skipIf(findChromium() === null)("the site", () => {
     assert.equal(decodeURIComponent(scenario), /```scenario\n([^]*?)```/.exec(chapter)?.[1])
   })
 
-  it.each([[1280, "light"], [1280, "dark"], [390, "light"], [390, "dark"]] as const)(
+  const screens = [[1280, "light"], [390, "dark"], [1280, "dark"], [390, "light"]] as const
+
+  it.each(screens.slice(0, soaked(2, 4)))(
     "fits into %i px, and axe finds nothing serious: %s",
     async (width, colorScheme) => {
       const wrong: Array<string> = []

@@ -2,6 +2,7 @@
 import { strict as assert } from "node:assert"
 import { setTimeout } from "node:timers/promises"
 import { describe, test } from "vitest"
+import { soaked } from "../../setup/soak.ts"
 import { findChromium } from "./chromium.ts"
 import { buildLedger, checkHistory, hostOf, type Player, playing, startPlayers } from "./ledger.ts"
 import { serveStatic, startRelay } from "./tabs.ts"
@@ -19,7 +20,7 @@ const mishaps = {
 }
 
 describe.skipIf(findChromium() === null)("two browsers (skipped without Chromium)", () => {
-  test.each([2, 3, 8])("lose nothing of %i tabs' play when one is blocked or frozen", async (count) => {
+  test.each(soaked([3], [2, 3, 8]))("lose nothing of %i tabs' play when one is blocked or frozen", async (count) => {
     const site = await buildLedger((await startRelay()).url)
     const browsers = [await startPlayers(), await startPlayers()]
     const players = [await browsers[0]!(await serveStatic(site), { viewsPerLog: 5 })]

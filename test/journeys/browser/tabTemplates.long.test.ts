@@ -1,15 +1,18 @@
 /** Templates as static sites, each played in three tabs. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
+import { soaked } from "../../setup/soak.ts"
 import { join, known, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
-import { installScripted } from "./scriptedTemplates.ts"
+import { type AppTemplate, installScripted } from "./scriptedTemplates.ts"
 import { sitDown } from "./templatePages.ts"
 import { installTemplate, makeCommitted } from "./templateProject.ts"
 import { inThreeTabs } from "./templateSites.ts"
 
 describe.skipIf(findChromium() === null)("a template as a static site (skipped without Chromium)", () => {
-  test.each(["tick", "committed"])("a scene is drawn, and outlives its host (%s)", async (ordering) => {
+  const orderings = soaked(["committed"], ["tick", "committed"])
+
+  test.each(orderings)("a scene is drawn, and outlives its host (%s)", async (ordering) => {
     const project = await installTemplate("tick")
     if (ordering === "committed") makeCommitted(project)
     const { errors, pages: [ada, bo, cleo] } = await inThreeTabs(project)
@@ -24,7 +27,9 @@ describe.skipIf(findChromium() === null)("a template as a static site (skipped w
     assert.deepEqual(errors(), [])
   })
 
-  test.each(["arena", "swarm"] as const)("%s seats everyone, and outlives its host", async (template) => {
+  const templates = soaked<ReadonlyArray<AppTemplate>>(["swarm"], ["arena", "swarm"])
+
+  test.each(templates)("%s seats everyone, and outlives its host", async (template) => {
     const { errors, pages: [ada, bo, cleo] } = await inThreeTabs(await installScripted(template))
     await sitDown(bo, "Bo")
     const host = (await cleo.locator("#status[data-state=connected]").textContent())!

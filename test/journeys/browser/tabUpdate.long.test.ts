@@ -4,6 +4,7 @@ import { cpSync } from "node:fs"
 import { join } from "node:path"
 import type { Page } from "playwright-core"
 import { describe, test } from "vitest"
+import { soaked } from "../../setup/soak.ts"
 import { complete } from "../process/commands.ts"
 import { eventually, node, program, temporaryDirectory } from "../process/nodes.ts"
 import { findChromium } from "./chromium.ts"
@@ -140,7 +141,7 @@ describe.skipIf(findChromium() === null)("an update of a site (skipped without C
     edit(join(project, "game.ts"), "version: 1,", "version: 1, migrations: {},")
     const site = await build(project)
     // In the last update, two tabs reload by themselves.
-    const orders = [[2, 1, 0], [1, 0, 2], [0, 2, 1], [2, 0, 1], [1, 2, 0], [1]]
+    const orders = soaked([[1]], [[2, 1, 0], [1, 0, 2], [0, 2, 1], [2, 0, 1], [1, 2, 0], [1]])
     const builds: Array<string> = []
     for (const at of orders.keys()) {
       const migration = `${at + 1}: (state, ctx) => (${announcing(`Version ${at + 2}`)}, state),`

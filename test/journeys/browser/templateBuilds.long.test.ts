@@ -4,6 +4,7 @@ import { readdirSync } from "node:fs"
 import { join as path } from "node:path"
 import type { Page } from "playwright-core"
 import { describe, onTestFinished, test } from "vitest"
+import { soaked } from "../../setup/soak.ts"
 import { complete, root } from "../process/commands.ts"
 import { relaxed } from "../process/machine.ts"
 import { Lan } from "../process/nodes.ts"
@@ -126,26 +127,29 @@ const play = async (
   assert.deepEqual(tabs.flatMap(({ errors }) => errors), [])
 }
 
-describe.skipIf(findChromium() === null).each(readdirSync(path(root, "program/templates")))(
-  "the build of %s (skipped without Chromium)",
-  (template) => {
-    test("plays on a server", async () => {
-      const project = await install(template)
-      await complete(project, "npm", "run", "build", "--if-present")
-      const lan = new Lan()
-      onTestFinished(async () => void await Promise.all(lan.nodes.map(crash)))
-      const launcher = ["setsid", "npm", "start", "--silent", "--prefix", project, "--"] as const
-      // The browser resolves no other address.
-      const { page: url } = await lan.start({ launcher, command: [], address: "127.0.0.1", env: relaxed() })
-      await play(template, url, async () => url, async () => {})
-    })
+const templates = readdirSync(path(root, "program/templates"))
 
-    test("plays between tabs", async () => {
-      const project = await install(template)
-      await complete(project, "npm", "run", "build:web")
-      const site = path(project, "dist-web")
-      configure(site, { timeouts })
-      await play(template, await serveStatic(site), startGame, entered)
-    })
-  }
-)
+/** The suites leave out the builds that other files play. A new template is in neither list, so both of its builds are played. */
+const except = (playedElsewhere: ReadonlyArray<string>): ReadonlyArray<string> =>
+  soaked(templates.filter((template) => !playedElsewhere.includes(template)), templates)
+
+describe.skipIf(findChromium() === null)("a template's build (skipped without Chromium)", () => {
+  test.each(except(["arena", "blank", "cards", "duel"]))("%s plays on a server", async (template) => {
+    const project = await install(template)
+    await complete(project, "npm", "run", "build", "--if-present")
+    const lan = new Lan()
+    onTestFinished(async () => void await Promise.all(lan.nodes.map(crash)))
+    const launcher = ["setsid", "npm", "start", "--silent", "--prefix", project, "--"] as const
+    // The browser resolves no other address.
+    const { page: url } = await lan.start({ launcher, command: [], address: "127.0.0.1", env: relaxed() })
+    await play(template, url, async () => url, async () => {})
+  })
+
+  test.each(except(["blank", "cards", "party", "swarm"]))("%s plays between tabs", async (template) => {
+    const project = await install(template)
+    await complete(project, "npm", "run", "build:web")
+    const site = path(project, "dist-web")
+    configure(site, { timeouts })
+    await play(template, await serveStatic(site), startGame, entered)
+  })
+})

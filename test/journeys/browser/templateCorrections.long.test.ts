@@ -3,6 +3,7 @@ import { strict as assert } from "node:assert"
 import { readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { describe, test } from "vitest"
+import { soaked } from "../../setup/soak.ts"
 import { agreed, Lan, untilAll } from "../process/nodes.ts"
 import { withoutMajority } from "../process/peers.ts"
 import { browsing } from "./browsing.ts"
@@ -13,7 +14,10 @@ import { desktop, phone, plays, seatsAt, server, updated } from "./updatedServer
 describe.skipIf(findChromium() === null)("a faulty update of two servers (needs Chromium)", () => {
   const browser = browsing({ webgl: false })
 
-  test.each(Object.keys(plays))("%s says that the match is saved, and returns to it by itself", async (name) => {
+  // One page with React, and one without.
+  const templates = soaked(["cards", "swarm"], Object.keys(plays))
+
+  test.each(templates)("%s says that the match is saved, and returns to it by itself", async (name) => {
     const [lan, project] = [new Lan(), await builtTemplate(name)]
     const [rules, app] = [join(project, "game.ts"), join(project, "dist")]
     const [one, two] = ["one", "two"].map((own) => server(lan, own, "--game", rules, "--app", app, ...withoutMajority))

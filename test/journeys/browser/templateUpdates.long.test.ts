@@ -4,6 +4,7 @@ import { cpSync, readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import type { Page } from "playwright-core"
 import { describe, test } from "vitest"
+import { soaked } from "../../setup/soak.ts"
 import { eventually, Lan } from "../process/nodes.ts"
 import { withoutMajority } from "../process/peers.ts"
 import { browsing, comes, join as joinAs, until } from "./browsing.ts"
@@ -15,7 +16,10 @@ import { desktop, phone, plays, seatsAt, server, updated } from "./updatedServer
 describe.skipIf(findChromium() === null)("an update of the server (needs Chromium)", () => {
   const browser = browsing({ webgl: false })
 
-  test.each(Object.keys(plays))("%s returns to its seats, although the old page is served once more", async (name) => {
+  // `arena` and `swarm` have the notices of `duel`.
+  const templates = soaked(["cards", "duel", "party"], Object.keys(plays))
+
+  test.each(templates)("%s returns to its seats, although the old page is served once more", async (name) => {
     const project = await builtTemplate(name)
     const [rules, app] = [join(project, "game.ts"), join(project, "dist")]
     const restart = server(new Lan(), "one", "--game", rules, "--app", app)

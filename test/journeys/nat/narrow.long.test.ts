@@ -2,6 +2,7 @@
 import { strict as assert } from "node:assert"
 import { setTimeout as sleep } from "node:timers/promises"
 import { describe, test } from "vitest"
+import { soaked } from "../../setup/soak.ts"
 import { checkHistory, hostOf, latest, playing } from "../browser/ledger.ts"
 import { gather, missing, publish } from "./game.ts"
 import { type Home, startInternet } from "./internet.ts"
@@ -10,7 +11,7 @@ import { inTab, type Resident } from "./players.ts"
 const homesMax = 4
 
 describe.skipIf(missing !== null)(`a narrow line (needs ${missing ?? "nothing more"})`, () => {
-  test.each([[3, 100], [2, 25], [3, 25], [8, 25]])(
+  test.each(soaked([[3, 25]], [[3, 100], [2, 25], [3, 25], [8, 25]]))(
     "costs %i tabs no moves at %i kbit/s",
     async (tabs, kbitPerSecond) => {
       const internet = await startInternet()

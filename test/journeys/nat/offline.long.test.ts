@@ -1,6 +1,7 @@
 /** Homes lose the internet for a while, and the meeting server restarts meanwhile. */
 import { setTimeout as sleep } from "node:timers/promises"
 import { describe, test } from "vitest"
+import { soaked } from "../../setup/soak.ts"
 import { checkHistory, hostOf, playing } from "../browser/ledger.ts"
 import { gather, missing, prepare } from "./game.ts"
 import { startInternet } from "./internet.ts"
@@ -8,7 +9,9 @@ import { inTab, type Resident } from "./players.ts"
 import { startMeet } from "./servers.ts"
 
 describe.skipIf(missing !== null)(`a home without internet (needs ${missing ?? "nothing more"})`, () => {
-  test.each([[2, 2], [3, 3], [3, 2], [8, 4]])("costs %i tabs in %i homes no moves", async (tabs, count) => {
+  const sizes = soaked([[2, 2]], [[2, 2], [3, 3], [3, 2], [8, 4]])
+
+  test.each(sizes)("costs %i tabs in %i homes no moves", async (tabs, count) => {
     const internet = await startInternet()
     const site = await prepare(internet, ["stun", "meet"])
     const meet = await startMeet(internet, site)

@@ -5,6 +5,7 @@ import { createRequire } from "node:module"
 import { join } from "node:path"
 import type { Page } from "playwright-core"
 import { beforeAll, describe, onTestFinished, test } from "vitest"
+import { soaked } from "../../setup/soak.ts"
 import { findChromium } from "../browser/chromium.ts"
 import { configure, press, serveStatic, startBrowser, startGame, type Tab, timeouts } from "../browser/tabs.ts"
 import { crash } from "../browser/templateProject.ts"
@@ -157,6 +158,8 @@ describe.each(Object.keys(managers))("with %s", { timeout: 600_000 }, (manager) 
     await assert.rejects(complete(project, node, "unwrapped.js"), /State is a schema of Effect 4/)
     const options = "--noEmit --strict --skipLibCheck --module nodenext".split(" ")
     await complete(project, node, join(root, "node_modules/typescript/bin/tsc"), ...options, "typed.ts")
+    // Yarn lays out node_modules as npm does, so the soak alone bundles with it.
+    if (soaked(manager.startsWith("Yarn"), false)) return
 
     const open = await startBrowser()
     const launcher = ["setsid", "env", `--chdir=${project}`, "node_modules/.bin/vite"] as const

@@ -1,13 +1,17 @@
-/** The cost of a leaderboard on a real server, with 10,000 players and with a million. */
+/** The cost of a leaderboard on a real server, with 10,000 players and with many more. */
 import { DatabaseSync } from "node:sqlite"
 import { expect, test } from "vitest"
 import { hashOf } from "../../../src/layers/storage/players/PlayerTables.ts"
 import { fileIn } from "../../../src/layers/storage/sqlite/SqliteName.ts"
 import type { Leaderboard } from "../../../src/protocol/Leaderboard.ts"
+import { soaked } from "../../setup/soak.ts"
 import { stop } from "./ledgerServers.ts"
 import { eventually, figure, now } from "./nodes.ts"
 import { hasPostgres, session } from "./postgres.ts"
 import { deployment } from "./rememberedGame.ts"
+
+/** With fewer, the sample that estimates a rank could be a tenth off by chance. */
+const manyPlayers = soaked(400_000, 1_000_000)
 
 const median = (all: ReadonlyArray<number>): number => all.toSorted((a, b) => a - b)[all.length >> 1]!
 
@@ -23,7 +27,7 @@ const filling = (cluster: string, from: number, to: number, randomId: string): s
   FROM hostless_players WHERE format >= ${from} ORDER BY player`
 
 test.skipIf(!hasPostgres).for(["SQLite", "PostgreSQL"] as const)(
-  "a page and a rank take at most five times as long with a million players, and stall no room: %s",
+  `a page and a rank take at most five times as long with ${manyPlayers} players, and stall no room: %s`,
   { timeout: 600_000 },
   async (storage) => {
     const { cluster, database, dataDir, enter, servers, start } = await deployment(storage)
@@ -64,8 +68,8 @@ test.skipIf(!hasPostgres).for(["SQLite", "PostgreSQL"] as const)(
     }
     await fill(1, 10_000)
     const few = await measure(10_000)
-    await fill(10_001, 1_000_000)
-    const many = await measure(1_000_000)
+    await fill(10_001, manyPlayers)
+    const many = await measure(manyPlayers)
     expect(Math.max(...many.map((ms, at) => ms / few[at]!))).toBeLessThanOrEqual(5)
 
     const pages = await Promise.all(["Ada", "Bo"].map((name) => enter(name, { room: "table" })))

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { assert, describe, test } from "vitest"
 import type { Status } from "../../../src/protocol/Status.ts"
+import { soaked } from "../../setup/soak.ts"
 import { kinds, serverFor } from "../broker/servers.ts"
 import { enter, ledgerFile, stop, untilReady } from "./ledgerServers.ts"
 import { relaxed } from "./machine.ts"
@@ -14,12 +15,14 @@ const env = { ...relaxed(), GAME_KEY: "a".repeat(32) }
 const allVote = (status: Status, all: ReadonlyArray<Status>): boolean =>
   agreed(status, all) && status.election.voters.length === all.length
 
-test.each([
+const clusters = [
   ["no majority, and now one", [], []],
+  ["Raft", ["--election", "raft"], ["--election", "raft"]],
   ["no majority", [], ["--election", "bully"]],
-  ["a quorum", ["--quorum"], ["--quorum"]],
-  ["Raft", ["--election", "raft"], ["--election", "raft"]]
-])("the refusal leads to the old rooms of a cluster with %s", async (_, before, after) => {
+  ["a quorum", ["--quorum"], ["--quorum"]]
+].slice(0, soaked(2, 4))
+
+test.each(clusters)("the refusal leads to the old rooms of a cluster with %s", async (_, before, after) => {
   const file = ledgerFile()
   const lan = new Lan()
   const machines = [1, 2, 3].map(() => ({ address: lan.nextAddress(), directory: temporaryDirectory() }))

@@ -5,6 +5,7 @@ import { expect, test } from "vitest"
 import { authHeaders, type GameRoom, loadLeaderboard, loadPlayer } from "../../../dist/browser/client/index.js"
 import { connectRooms } from "../../../dist/server/index.js"
 import { WebStorage } from "../../layers/tab/evenings/Browser.ts"
+import { soaked } from "../../setup/soak.ts"
 import { eventually, figure, run, sleep } from "./nodes.ts"
 import { hasPostgres } from "./postgres.ts"
 import { deployment, rulesWith, withToken } from "./rememberedGame.ts"
@@ -18,7 +19,9 @@ const begin = async (pages: ReadonlyArray<GameRoom>): Promise<void> => {
 }
 
 const names = ["Ada", "Bo", "Cy", "Di"]
-const rounds = 8
+/** When a server is killed: from before the move is stored until after its result is settled. */
+const killDelaysMs = soaked([0, 8, 32, 98], [0, 2, 8, 18, 32, 50, 72, 98])
+const rounds = killDelaysMs.length
 
 test.skipIf(!hasPostgres).for(["SQLite", "PostgreSQL"] as const)(
   "every player's wins equal the matches that they won, although servers are killed as matches end: %s",
@@ -38,11 +41,10 @@ test.skipIf(!hasPostgres).for(["SQLite", "PostgreSQL"] as const)(
       }))
     ))
     const wins = new Map(names.map((name) => [name, 0]))
-    for (let round = 0; round < rounds; round++) {
+    for (const [round, killDelayMs] of killDelaysMs.entries()) {
       await begin(tables.flat())
       const moves = tables.map((table, at) => table[Number((at + round) % 3 === 0)]!.moves["win"]!())
-      // From before the move is stored until after its result is settled.
-      await sleep(round * round * 2)
+      await sleep(killDelayMs)
       const at = round % servers.length
       servers[at]!.signal("SIGKILL")
       await servers[at]!.ended

@@ -1,6 +1,7 @@
 /** A deploy with another `State`, on real runners, seen through the public client. */
 import { assert, onTestFailed, test } from "vitest"
 import type { ClientError } from "../../../src/browser/client/index.ts"
+import { soaked } from "../../setup/soak.ts"
 import { eventually, type RealNode, run, sleep } from "./nodes.ts"
 import { hasPostgres, postgres } from "./postgres.ts"
 import { project } from "./runnerPools.ts"
@@ -8,7 +9,7 @@ import { project } from "./runnerPools.ts"
 const migrationsOn = (runners: ReadonlyArray<RealNode>) =>
   runners.flatMap(({ stderr }) => stderr.split("\n").filter((line) => line.includes("room migrated")))
 
-test.skipIf(!hasPostgres).each(["old", "new"] as const)(
+test.skipIf(!hasPostgres).each(soaked(["old"], ["old", "new"]))(
   "20 rooms in play keep their moves and seats, although one of the %s runners is killed (skipped without PostgreSQL)",
   async (victim) => {
     const { pool, started } = await project((await postgres()).url, false)

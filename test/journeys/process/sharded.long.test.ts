@@ -27,7 +27,7 @@ const places = (lan: Lan) => [1, 2, 3].map(() => lan.nextAddress())
 
 const [rooms, kills] = soaked([12, 1], [30, 3])
 
-test.skipIf(!hasPostgres).each(["kill", "silent", "drain"])(
+test.skipIf(!hasPostgres).each(soaked(["kill"], ["kill", "silent", "drain"]))(
   "rooms of 4 lose nothing when a runner goes: %s",
   async (mode) => {
     const { url } = await postgres()
@@ -86,7 +86,7 @@ describe.skipIf(findChromium() === null || !has("nats-server") || !hasPostgres)(
   () => {
     const { open } = browsing()
 
-    test.each(["tick", "committed"])(
+    test.each(soaked(["committed"], ["tick", "committed"]))(
       "%s: is played on a LAN, through a broker, and on a cluster whose runner dies",
       async (ordering) => {
         const project = join(temporaryDirectory(), "mine")

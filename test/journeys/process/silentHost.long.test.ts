@@ -6,6 +6,7 @@ import { WebSocket } from "ws"
 import type { Input, View } from "../../../program/templates/duel/schemas.ts"
 import { connect, type Room } from "../../../src/browser/client/index.ts"
 import type { Game } from "../../../src/games/Game.ts"
+import { soaked } from "../../setup/soak.ts"
 import { copyTemplate } from "../browser/templatePages.ts"
 import { edit } from "../browser/templateProject.ts"
 import { relaxed, stopwatch } from "./machine.ts"
@@ -56,60 +57,65 @@ const fighterIn = (room: Room<Duel>) => {
   return { made, turn, result: () => ({ acknowledged, faults, stillMs, unseen }) }
 }
 
-test.each([
+const timeouts = [
   ["the default timeouts", {}],
   ["a failover of two seconds", relaxed(2_000)]
-])("fighters respond while the host is silent, and each input counts once, with %s", async (_, env) => {
-  const file = recordedDuel()
-  const { default: game }: { readonly default: Duel } = await import(file)
-  const nodes = await new Lan().startAll(3, {
-    command: ["serve", "--game", file, "--no-preempt", ...withoutMajority],
-    env
-  })
-  const running = () => untilAll("one host", nodes, (status, all) => agreed(status, all) && status.clock > 120)
-  const { host, others } = split(nodes, await running())
-  const rooms = await Promise.all(others.map(({ name, page }) =>
-    connect({
-      game,
-      name,
-      url: page,
-      WebSocket,
-      // A busy machine would otherwise count as a slow device.
-      budgetMs: Infinity,
-      track: (view) => Object.fromEntries(Object.entries(view?.fighters ?? {}).map(([seat, { x }]) => [seat, [x]]))
+].slice(0, soaked(1, 2))
+
+test.each(timeouts)(
+  "fighters respond while the host is silent, and each input counts once, with %s",
+  async (_, env) => {
+    const file = recordedDuel()
+    const { default: game }: { readonly default: Duel } = await import(file)
+    const nodes = await new Lan().startAll(3, {
+      command: ["serve", "--game", file, "--no-preempt", ...withoutMajority],
+      env
     })
-  ))
-  for (const room of rooms) {
-    onTestFinished(room.close)
-    room.setReady()
-  }
-  await eventually("the fight", async () => rooms.every(({ view }) => view?.phase === "fight") || null)
+    const running = () => untilAll("one host", nodes, (status, all) => agreed(status, all) && status.clock > 120)
+    const { host, others } = split(nodes, await running())
+    const rooms = await Promise.all(others.map(({ name, page }) =>
+      connect({
+        game,
+        name,
+        url: page,
+        WebSocket,
+        // A busy machine would otherwise count as a slow device.
+        budgetMs: Infinity,
+        track: (view) => Object.fromEntries(Object.entries(view?.fighters ?? {}).map(([seat, { x }]) => [seat, [x]]))
+      })
+    ))
+    for (const room of rooms) {
+      onTestFinished(room.close)
+      room.setReady()
+    }
+    await eventually("the fight", async () => rooms.every(({ view }) => view?.phase === "fight") || null)
 
-  const fighters = rooms.map(fighterIn)
-  const turns = async (count: number): Promise<void> => {
-    for (let turn = 0; turn < count; turn++) await Promise.all(fighters.map((fighter) => fighter.turn()))
-  }
-  const watch = stopwatch()
-  await turns(10)
-  assert.deepEqual(rooms.map(({ connection }) => connection.host), [host.name, host.name])
-  host.signal("SIGSTOP")
-  await eventually("a new host", async () => {
-    await turns(1)
-    return rooms.every(({ connection }) => connection.host !== null && connection.host !== host.name) || null
-  }, { everyMs: 1 })
-  await turns(10)
-  host.signal("SIGCONT")
-  await turns(10)
-  await running()
-  const { tick } = rooms[0]!.view
-  await eventually("another second of play", async () => rooms.every(({ view }) => view.tick > tick + 60) || null)
+    const fighters = rooms.map(fighterIn)
+    const turns = async (count: number): Promise<void> => {
+      for (let turn = 0; turn < count; turn++) await Promise.all(fighters.map((fighter) => fighter.turn()))
+    }
+    const watch = stopwatch()
+    await turns(10)
+    assert.deepEqual(rooms.map(({ connection }) => connection.host), [host.name, host.name])
+    host.signal("SIGSTOP")
+    await eventually("a new host", async () => {
+      await turns(1)
+      return rooms.every(({ connection }) => connection.host !== null && connection.host !== host.name) || null
+    }, { everyMs: 1 })
+    await turns(10)
+    host.signal("SIGCONT")
+    await turns(10)
+    await running()
+    const { tick } = rooms[0]!.view
+    await eventually("another second of play", async () => rooms.every(({ view }) => view.tick > tick + 60) || null)
 
-  for (const [at, { made, result }] of fighters.entries()) {
-    const { acknowledged, faults, stillMs, unseen } = result()
-    assert.deepEqual(faults, [])
-    assert.ok(unseen > 0, "no move was made during the silence")
-    watch.within("the fighter stood still", stillMs, 35)
-    assert.deepEqual(acknowledged, made)
-    assert.deepEqual(rooms[1 - at]!.view.moves[rooms[at]!.seat!], made)
+    for (const [at, { made, result }] of fighters.entries()) {
+      const { acknowledged, faults, stillMs, unseen } = result()
+      assert.deepEqual(faults, [])
+      assert.ok(unseen > 0, "no move was made during the silence")
+      watch.within("the fighter stood still", stillMs, 35)
+      assert.deepEqual(acknowledged, made)
+      assert.deepEqual(rooms[1 - at]!.view.moves[rooms[at]!.seat!], made)
+    }
   }
-})
+)

@@ -10,6 +10,7 @@ import { protocolVersion } from "../../../src/protocol/Discovery.ts"
 import { encodeBody } from "../../../src/protocol/Frame.ts"
 import { readPiece } from "../../../src/protocol/Pieces.ts"
 import { isPackedView, readFromNode } from "../../../src/protocol/ViewBits.ts"
+import { soaked } from "../../setup/soak.ts"
 import { projectWith } from "./gameFile.ts"
 import { eventually, figure, keyHeaderOf, Lan, type RealNode, temporaryDirectory } from "./nodes.ts"
 
@@ -105,12 +106,15 @@ const spectator: Arrive = (server, number) =>
   })
 
 describe("a server with a heap of 256 MB", () => {
-  test.each<[string, number, Arrive]>([
-    ["clients", 10, playerIn((number) => `room-${number >> 3}`)],
+  const crowds: ReadonlyArray<[string, number, Arrive]> = [
     ["JSON spectators", 1_000, spectator],
-    ["small rooms", 10, playerIn((number) => `room-${number}`)],
-    ["large rooms", 5_000, playerIn((number) => `room-${number}`)]
-  ])("refuses ever more %s, and keeps serving", async (kind, pieces, arrive) => {
+    ["large rooms", 5_000, playerIn((number) => `room-${number}`)],
+    ["clients", 10, playerIn((number) => `room-${number >> 3}`)],
+    ["small rooms", 10, playerIn((number) => `room-${number}`)]
+  ]
+
+  // The last two need thousands of connections to fill the heap.
+  test.each(crowds.slice(0, soaked(2, 4)))("refuses ever more %s, and keeps serving", async (kind, pieces, arrive) => {
     dropped = 0
     onTestFinished(() => open.forEach((socket) => socket.removeAllListeners("message").terminate()))
     const file = join(projectWith({ "game.js": rules(pieces) }), "game.js")

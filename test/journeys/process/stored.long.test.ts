@@ -2,10 +2,11 @@
 import { randomBytes } from "node:crypto"
 import { assert, describe, test } from "vitest"
 import type { Room } from "../../../src/browser/client/index.ts"
+import { soaked } from "../../setup/soak.ts"
 import { mayMount } from "./broken.ts"
 import { eventually, sleep } from "./nodes.ts"
 import { hasPostgres } from "./postgres.ts"
-import { type Setup, setup, setupNames, usesDatabase } from "./setups.ts"
+import { type Setup, setup, type SetupName, setupNames, usesDatabase } from "./setups.ts"
 
 const ledgerOf = (servers: Setup) => {
   const acknowledged: Array<string> = []
@@ -31,7 +32,10 @@ const ledgerOf = (servers: Setup) => {
 const waits = async (move: Promise<unknown>, ms: number): Promise<boolean> =>
   await Promise.race([move, sleep(ms).then(() => "waiting")]) === "waiting"
 
-describe.each(setupNames)("%s (skipped without PostgreSQL or the right to mount)", (name) => {
+/** One setup for each storage. */
+const names = soaked<ReadonlyArray<SetupName>>(["one server", "PostgreSQL", "three servers"], setupNames)
+
+describe.each(names)("%s (skipped without PostgreSQL or the right to mount)", (name) => {
   test.skipIf(!hasPostgres || !mayMount)("loses nothing to a kill, a full disk, an outage or a rollback", async () => {
     const servers = await setup(name, { hasSmallDisks: true })
     const { audit, move } = ledgerOf(servers)
@@ -96,7 +100,7 @@ test.skipIf(!hasPostgres)("an owner that is deposed while it is paused can store
   await servers.start()
   const ada = await audit()
   // One of the two owns the room, and has a move to store when it continues.
-  for (const runner of [0, 1, 0]) {
+  for (const runner of soaked([0, 1], [0, 1, 0])) {
     await move(ada)
     servers.signal(runner, "SIGSTOP")
     for (let moves = 0; moves < 5; moves++) assert.isTrue(await move(ada))

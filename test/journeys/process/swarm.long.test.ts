@@ -2,10 +2,11 @@
 import { strict as assert } from "node:assert"
 import { test } from "vitest"
 import type { Report } from "../../../src/programs/measure/load/Report.ts"
+import { soaked } from "../../setup/soak.ts"
 import { figure, run } from "./nodes.ts"
 import { outliveHost, serveSwarm } from "./swarm.ts"
 
-test.each(["the host", "all servers"] as const)(
+test.each((["the host", "all servers"] as const).slice(0, soaked(1, 2)))(
   "100 clients of %s see only what is near, and keep their seats through a killed host",
   (at) => outliveHost({ servers: 3, clients: 100, at, ticks: 200, isTimed: true })
 )

@@ -6,7 +6,7 @@ import { findChromium } from "./chromium.ts"
 import { checkHistory, hostOf, latest, type Player, playing, until } from "./ledger.ts"
 import { gather } from "./ledgerTabs.ts"
 
-const trials = Number(process.env["TAB_TRIALS"] ?? soaked(2, 20))
+const trials = Number(process.env["TAB_TRIALS"] ?? soaked(1, 20))
 
 /** The host and its process. Finding a process is slow, and a busy host may hand over meanwhile. */
 const hostProcessOf = async (players: ReadonlyArray<Player>): Promise<readonly [Player, number]> => {

@@ -2,6 +2,7 @@
 import { join } from "node:path"
 import type { Page } from "playwright-core"
 import { assert, describe, test } from "vitest"
+import { soaked } from "../../setup/soak.ts"
 import { complete } from "../process/commands.ts"
 import { projectWith } from "../process/gameFile.ts"
 import { node, program } from "../process/nodes.ts"
@@ -81,7 +82,7 @@ describe.skipIf(findChromium() === null)("a suspended game is started again (ski
     assert.deepEqual(errors, [])
   })
 
-  test.each(["duel", "cards"])("in the template %s", async (template) => {
+  test.each(soaked(["cards"], ["duel", "cards"]))("in the template %s", async (template) => {
     const { errors, page } = await openTemplate(template, "setup")
     for (const step of template === "cards" ? [giveName, startGame] : [startGame, giveName]) await step(page)
     await page.locator("#lobby, .roster li").waitFor()

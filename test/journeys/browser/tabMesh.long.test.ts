@@ -1,6 +1,7 @@
 /** Tabs of separate browsers, which can find each other only at a relay. */
 import { strict as assert } from "node:assert"
 import { describe, onTestFinished, test } from "vitest"
+import { soaked } from "../../setup/soak.ts"
 import { relaxed } from "../process/machine.ts"
 import { eventually, Lan, untilAll } from "../process/nodes.ts"
 import { relays } from "../process/relays.ts"
@@ -56,7 +57,10 @@ const closeHost = async (players: ReadonlyArray<Player>): Promise<ReadonlyArray<
 }
 
 describe.skipIf(findChromium() === null)("separate browsers (skipped without Chromium)", () => {
-  test.each(Object.entries(relays))("meet at %s, and do not miss it once they play", async (_name, startRelay) => {
+  // The test with Firefox meets at `hostless meet`.
+  const tried = Object.entries(relays).filter(([name]) => soaked(name !== "hostless meet", true))
+
+  test.each(tried)("meet at %s, and do not miss it once they play", async (_name, startRelay) => {
     const relay = startRelay()
     const url = await serveStatic(await buildLedger(await relay.firstLine()))
     const [here, there] = [await startPlayers(), await startPlayers()]

@@ -2,10 +2,14 @@
 import { join } from "node:path"
 import { assert, test } from "vitest"
 import { uuidOf } from "../../layers/host/backend/api/ids.ts"
+import { soaked } from "../../setup/soak.ts"
 import { complete } from "./commands.ts"
 import { Run, sleep, temporaryDirectory } from "./nodes.ts"
 import { hasPostgres } from "./postgres.ts"
 import { setup, withToken } from "./setups.ts"
+
+const roomCount = soaked(2_500, 10_000)
+const counted = `${roomCount.toLocaleString("en")} rooms`
 
 const smallHeap = { NODE_OPTIONS: "--max-old-space-size=256" }
 
@@ -16,9 +20,9 @@ const command = async (...args: ReadonlyArray<string>): Promise<Run> => {
 }
 
 test.skipIf(!hasPostgres)(
-  "10,000 rooms are backed up during play and restored into PostgreSQL, in 256 MB (skipped without it)",
+  `${counted} are backed up during play and restored into PostgreSQL, in 256 MB (skipped without it)`,
   async () => {
-    const ids = Array.from({ length: 10_000 }, (_, at) => uuidOf(`room ${at}`))
+    const ids = Array.from({ length: roomCount }, (_, at) => uuidOf(`room ${at}`))
     const source = await setup("one server", { env: smallHeap, args: ["--max-rooms", "1024"] })
     await source.start()
     const waiting = [...ids.entries()]
@@ -32,7 +36,7 @@ test.skipIf(!hasPostgres)(
       }
     }))
 
-    const played = [0, 5_000, 9_999]
+    const played = [0, roomCount / 2, roomCount - 1]
     const rooms = await Promise.all(played.map((at) => source.join(`bo ${at}`, ids[at]!)))
     const moveAll = (move: string) => Promise.all(rooms.map((room) => room.moves.play(move)))
     await moveAll("before")
@@ -41,7 +45,7 @@ test.skipIf(!hasPostgres)(
     const backup = command("backup", file, "--url", source.url)
     do await moveAll(`during ${moves++}`)
     while (await Promise.race([backup.then(() => false), sleep(500).then(() => true)]))
-    assert.match((await backup).stdout, /Saved 10,000 rooms/)
+    assert.include((await backup).stdout, `Saved ${counted}`)
     assert.match((await backup).stderr, /Saved [\d,]+ rooms so far/)
     const all = rooms[0]!.view as ReadonlyArray<string>
     for (const room of rooms) room.close()
@@ -49,7 +53,7 @@ test.skipIf(!hasPostgres)(
 
     const target = await setup("PostgreSQL", { env: smallHeap })
     await target.start()
-    assert.match((await command("restore", file, "--url", target.url)).stdout, /Restored 10,000 rooms/)
+    assert.include((await command("restore", file, "--url", target.url)).stdout, `Restored ${counted}`)
     let count = 0
     for (let after: string | null | undefined; after !== null;) {
       const page = await target.backend.list({ limit: 1_000, ...after && { after } })

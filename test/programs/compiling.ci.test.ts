@@ -108,6 +108,24 @@ describe.each(["build", "serve"] as const)("vite %s", (command) => {
     assert.isFalse(existsSync(join(root, "published")))
   })
 
+  it("imports a package's directory in a form that Node can load", async () => {
+    const root = project({
+      "node_modules/rules/package.json": `{ "name": "rules" }`,
+      "node_modules/rules/core/package.json": `{ "main": "../dist/core.js" }`,
+      "node_modules/rules/dist/core.js": "exports.core = 'core'",
+      "node_modules/@ada/dice/package.json": `{ "name": "@ada/dice" }`,
+      "node_modules/@ada/dice/six/index.js": "exports.six = 'six'",
+      "node_modules/mapped/package.json": `{ "type": "module", "exports": { "./deck": "./deck.js" } }`,
+      "node_modules/mapped/deck/index.js": "export const deck = 'unlisted'",
+      "node_modules/mapped/deck.js": "export const deck = 'deck'",
+      "main.ts": `import { core } from "rules/core"
+        import { six } from "@ada/dice/six"
+        import { deck } from "mapped/deck"
+        console.log(core, six, deck)`
+    })
+    assert.equal(printed(await compiled(root)), "core six deck")
+  })
+
   it("spares a server file the page's shims", async () => {
     const root = project({
       "vite.config.js": `export default {

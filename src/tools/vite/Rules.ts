@@ -6,6 +6,7 @@ import type * as Vite from "vite"
 import * as BuildPipeline from "./BuildPipeline.ts"
 import { constantsOf, environmentDefaults, type Role } from "./Constants.ts"
 import { commonJsInPlace, ownLocation } from "./OwnLocation.ts"
+import { loadableFrom } from "./PackageImports.ts"
 import { hashing, withHashes } from "./SourceHashes.ts"
 
 /** The first line of a compiled module, which is never compiled again. */
@@ -27,7 +28,11 @@ export const buildForNode = (input: string, kind: Kind): Vite.BuildOptions => ({
   ssr: true,
   target: "node26",
   sourcemap: kind === "local" && "hidden",
-  rollupOptions: { input, preserveEntrySignatures: "strict", output: { format: "es", inlineDynamicImports: true } }
+  rollupOptions: {
+    input,
+    preserveEntrySignatures: "strict",
+    output: { format: "es", inlineDynamicImports: true, paths: loadableFrom(input) }
+  }
 })
 
 /** A server file gets Node's modules, and not the packages that stand in for them in the page. */

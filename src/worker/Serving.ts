@@ -201,7 +201,7 @@ const run = Effect.fnUntraced(
       onWait: learn,
       onParty: ({ standing, ...rest }) =>
         learn({ ...rest, standing: standing === "waiting" ? withoutRooms : standing }),
-      onMove: (invitation) => post({ _tag: "move", invitation: Redacted.value(invitation) }),
+      saveMove: (invitation) => ask({ _tag: "moved", invitation: Redacted.value(invitation) }),
       store,
       locks,
       transport: WebRtcWorker.layer({ port: start.bridge, onProgress: learn, probe })

@@ -1,13 +1,13 @@
 import { assert, it } from "vitest"
 import { keptMs, pairsPerAddressMax, Witness } from "../../src/core/network/Witness.ts"
 
-const source = { topic: "topic", address: "192.0.2.1" }
+const source = "192.0.2.1"
 
 const start = (members = ["ada", "bo"]) => {
   const witness = new Witness("run")
   for (const secret of members) witness.receive(source, ["register", "run", "pair", secret], 0)
-  const ask = (secret: string, { from = source, run = "run", atMs = 0 } = {}) =>
-    witness.receive(from, ["ask", run, "pair", secret], atMs)
+  const ask = (secret: string, { run = "run", atMs = 0 } = {}) =>
+    witness.receive(source, ["ask", run, "pair", secret], atMs)
   return { witness, ask }
 }
 
@@ -18,10 +18,9 @@ it("grants to the first member that asks, however often either asks", () => {
 
 it("grants nothing until both members have registered", () => assert.isFalse(start(["ada"]).ask("ada")))
 
-it("grants nothing to a third node, on another topic or for another run", () => {
+it("grants nothing to a third node, or for another run", () => {
   const { ask } = start(["ada", "bo", "cy"])
   assert.isFalse(ask("cy"))
-  assert.isFalse(ask("ada", { from: { ...source, topic: "other" } }))
   assert.isFalse(ask("ada", { run: "earlier" }))
   assert.isTrue(ask("bo"))
 })
@@ -41,6 +40,6 @@ it("limits the pairs of one address, and keeps those that it has", () => {
   }
   for (let count = 1; count < pairsPerAddressMax; count++) assert.isTrue(isGranted(String(count)))
   assert.isFalse(isGranted("more"))
-  assert.isTrue(isGranted("more", { ...source, address: "192.0.2.2" }))
+  assert.isTrue(isGranted("more", "192.0.2.2"))
   assert.isTrue(ask("ada"))
 })

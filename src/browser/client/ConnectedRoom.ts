@@ -187,7 +187,11 @@ export class ConnectedRoom implements Room {
     this.countdowns = new Countdowns(game, () => clock.nowMs())
     this.unwatchTab = tab === null
       ? []
-      : [tab.node.onStatus(this.tabChanged), tab.node.restarts.add(this.restarted)]
+      : [
+        tab.node.onStatus(this.tabChanged),
+        tab.node.restarts.add(this.restarted),
+        tab.node.moves.add(() => this.refresh())
+      ]
   }
 
   get game() {
@@ -553,12 +557,10 @@ export class ConnectedRoom implements Room {
   }
 
   private readonly restarted = (restart: Restart): void => {
-    if (restart !== "moved") {
-      this.notices.switched(restart === "abandoned" && this.shown !== null ? this.shown.view.clock : null)
-      this.client.reset()
-      this.seating.restore()
-      this.isRequested = false
-    }
+    this.notices.switched(restart === "abandoned" && this.shown !== null ? this.shown.view.clock : null)
+    this.client.reset()
+    this.seating.restore()
+    this.isRequested = false
     this.refresh()
   }
 

@@ -35,7 +35,8 @@ export class Following {
     private readonly isApp: boolean
   ) {
     this.inviting = new Inviting(node, place, this.connections, this.update)
-    node.restarts.add((restart) => this.hasPlayed &&= restart === "moved")
+    node.restarts.add(() => this.hasPlayed = false)
+    node.moves.add(this.update)
     node.onAbsence((absence) => this.absence = absence)
   }
 

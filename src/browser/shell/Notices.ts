@@ -87,7 +87,7 @@ export class Notices {
       this.showWhile("cut-off", status.isCutOff === true, words.cutOff)
       this.showWhile("second-tab", isShareable && status.isSecondTab === true, words.secondTab)
     })
-    node.restarts.add((restart) => restart === "moved" && this.show("moved", words.party.hasMoved, true))
+    node.moves.add(() => this.show("moved", words.party.hasMoved, true))
   }
 
   /** A tab that is not playing shows a card instead. */

@@ -52,6 +52,7 @@ export const make = (
         failures = 0
         nextMs = Math.max(retry.firstMs, Math.min(fetched.ttlMs / 2, renewMsMax))
       } catch (error) {
+        if (joined.signal.aborted) return
         credentials = { state: "failed", detail: (error as Error).message }
         failures++
       }
@@ -60,18 +61,19 @@ export const make = (
       timer = setTimeout(() => void refresh?.(), nextMs)
       report()
     }
-    if (turnCredentials !== undefined) {
-      credentials = { state: "fetching", detail: null }
-      refresh = () => {
-        running ??= Promise.resolve(turnCredentials).then(request).finally(() => running = null)
-        return running
-      }
+    const fetchOnce = (text: string) => (): Promise<void> => {
+      running ??= Promise.resolve(text).then(request).finally(() => running = null)
+      return running
     }
+    const own = turnCredentials === undefined ? null : fetchOnce(turnCredentials)
+    if (own !== null) credentials = { state: "fetching", detail: null }
+    refresh = own
     queueMicrotask(report)
     void refresh?.()
     return (command) => {
       if (command._tag !== "close") return
-      refresh = null
+      // A node that moves to another topic may join it before it leaves this one.
+      if (refresh === own) refresh = null
       joined.abort()
       clearTimeout(timer)
     }

@@ -85,7 +85,10 @@ export const serve = (
     goodbyes.add(wills.send)
     addEventListener("online", check)
     return (command) => {
-      if (command._tag === "close") removeEventListener("online", check)
+      if (command._tag === "close") {
+        goodbyes.delete(wills.send)
+        removeEventListener("online", check)
+      }
       if (command._tag === "will") wills.keep(command, (bytes) => control({ _tag: "frame", url: command.url, bytes }))
       else control(command)
     }

@@ -3,6 +3,8 @@
  *
  * It stores nothing, so it cannot know what an earlier run has granted. A pair therefore names one run, and gets a grant
  * only if both members have registered with it. Forgetting a pair is safe: a member that has asked never registers again.
+ *
+ * A pair is known by its random id alone, whatever topic its members are on, so that it outlasts a move to a new link.
  */
 import type { WitnessRequest } from "../../protocol/Pair.ts"
 
@@ -19,12 +21,6 @@ interface Entry {
   usedAtMs: number
 }
 
-/** Where a request comes from. Only somebody with the invitation knows the `topic`. */
-export interface Source {
-  readonly topic: string
-  readonly address: string
-}
-
 export class Witness {
   /** The least recently used come first. */
   private readonly pairs = new Map<string, Entry>()
@@ -34,21 +30,20 @@ export class Witness {
   constructor(readonly run: string) {}
 
   /** Returns whether the sender has the pair's grant. */
-  receive({ address, topic }: Source, [kind, run, id, secret]: WitnessRequest, nowMs: number): boolean {
+  receive(address: string, [kind, run, id, secret]: WitnessRequest, nowMs: number): boolean {
     if (run !== this.run) return false
     this.expire(nowMs)
-    const key = `${topic} ${id}`
-    const entry = this.pairs.get(key) ?? (kind === "register" ? this.admit(address) : null)
+    const entry = this.pairs.get(id) ?? (kind === "register" ? this.admit(address) : null)
     if (entry === null) return false
     if (kind === "register" && entry.secrets.size < 2) entry.secrets.add(secret)
     if (!entry.secrets.has(secret)) return false
     if (kind === "forget") {
-      this.remove(key, entry)
+      this.remove(id, entry)
       return false
     }
     entry.usedAtMs = nowMs
-    this.pairs.delete(key)
-    this.pairs.set(key, entry)
+    this.pairs.delete(id)
+    this.pairs.set(id, entry)
     if (kind !== "ask" || entry.secrets.size < 2) return false
     entry.grantedTo ??= secret
     return entry.grantedTo === secret
@@ -61,17 +56,17 @@ export class Witness {
     return { address, secrets: new Set(), grantedTo: null, usedAtMs: 0 }
   }
 
-  private remove(key: string, { address }: Entry): void {
-    this.pairs.delete(key)
+  private remove(id: string, { address }: Entry): void {
+    this.pairs.delete(id)
     const count = this.counts.get(address)! - 1
     if (count > 0) this.counts.set(address, count)
     else this.counts.delete(address)
   }
 
   private expire(nowMs: number): void {
-    for (const [key, entry] of this.pairs) {
+    for (const [id, entry] of this.pairs) {
       if (nowMs - entry.usedAtMs < keptMs) return
-      this.remove(key, entry)
+      this.remove(id, entry)
     }
   }
 }

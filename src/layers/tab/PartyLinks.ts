@@ -91,9 +91,10 @@ const make = Effect.gen(function*() {
   players.update(self, { seats: players.of(self).seats ?? [], ...visitor })
 
   calls.serve("party", (body, from) =>
-    Effect.sync(() => {
+    Effect.gen(function*() {
       const call = readCall(body)
-      if (call?._tag !== "visitor") return call !== null && moves.accept(call.invitation, from) ? confirmation : null
+      if (call === null) return null
+      if (call._tag === "move") return (yield* moves.accept(call.invitation, from)) ? confirmation : null
       players.update(from, { name: call.name, queued: call.queued })
       changed.unsafeOpen()
       return confirmation

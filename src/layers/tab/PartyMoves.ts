@@ -1,9 +1,13 @@
 /**
- * Carries the moderator's request to continue under a new invitation. If the moderator has no link with a tab, replicas
- * pass the request on. It is then sealed with a key that only those two tabs have, so a replica cannot forge it.
+ * Moves a party to a new invitation while it plays. The links between its tabs have keys of their own and stay up, so each
+ * tab only changes what it needs to meet and admit others. A node that stayed behind would lead from the old invitation
+ * into the party, so the moderator locks it out.
+ *
+ * If the moderator has no link with a tab, replicas pass its request on. It is then sealed with a key that only those two
+ * tabs have, so a replica cannot forge it.
  */
 import { hexToBytes, utf8ToBytes } from "@noble/hashes/utils.js"
-import { Context, Effect, Either, Fiber, Layer } from "effect"
+import { Context, Effect, Either, Layer, Redacted } from "effect"
 import * as Envelope from "../../core/network/noise/Envelope.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
@@ -12,53 +16,63 @@ import type { Member } from "../../protocol/Members.ts"
 import { SealedMove } from "../../protocol/Party.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import { MembersError } from "../../services/network/ClusterMembers.ts"
+import { InvitationChanges } from "../../services/network/InvitationChanges.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { SecureRandom } from "../../services/network/SecureRandom.ts"
-import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
-import { runner } from "../../services/node/Supervisor.ts"
 import { WiderParty } from "../../services/tab/WiderParty.ts"
 import { Calls } from "../network/links/Calls.ts"
 import { retry } from "../network/queues/Retry.ts"
-import { Directory } from "./Directory.ts"
+import { Directory, linkedCards } from "./Directory.ts"
 import { TabSetup } from "./TabSetup.ts"
 
 export class PartyMoves extends Context.Tag("hostless/tab/PartyMoves")<PartyMoves, {
-  /** Asks all tabs to continue under this invitation. Returns the ids of the members that have not confirmed it. */
+  /** Moves all tabs to this invitation, and leaves the party locked. Returns the ids of the members left behind. */
   readonly move: (invitation: string) => Effect.Effect<ReadonlyArray<PeerId>, MembersError>
-  /** Takes a request whose sender is proven. Returns whether this tab moves. */
-  readonly accept: (invitation: string, from: PeerId) => boolean
+  /** Takes a request whose sender is proven. Returns whether this tab has moved, and has saved that. */
+  readonly accept: (invitation: string, from: PeerId) => Effect.Effect<boolean>
 }>() {}
 
 const askAgainMs = 300
-/** A Node process never answers, so a request is not repeated for ever. */
 const tries = 4
-/** A tab leaves soon after it has confirmed, so the tabs that depend on replicas get up to this head start. */
-const headStartMs = 1_000
+/** A tab that is reloading, or has just lost its replica, needs the old invitation to link again. */
+const returnWithinMs = 3_000
 
 const readMove = bodyReader(SealedMove)
 const isAnswer = (body: Uint8Array | null): body is Uint8Array => body !== null
 
 const make = Effect.gen(function*() {
-  const [calls, directory, party, { onMove }] = yield* Effect.all([Calls, Directory, WiderParty, TabSetup])
-  const [{ keyPair, peerId: self }, config, random] = yield* Effect.all([NodeIdentity, ClusterConfig, SecureRandom])
-  const run = yield* runner("moves")
+  const [calls, directory, party, setup] = yield* Effect.all([Calls, Directory, WiderParty, TabSetup])
+  const [{ keyPair, peerId: self }, changes, random] = yield* Effect.all([
+    NodeIdentity,
+    InvitationChanges,
+    SecureRandom
+  ])
+  const oneAtATime = (yield* Effect.makeSemaphore(1)).withPermits(1)
   const moderator = (): Member | undefined => party.list().members.find(({ isModerator }) => isModerator)
+  let current = setup.invitation
+  /** The invitation before the last move. That move's request is repeated if its confirmation is lost. */
+  let former = current
 
-  /** The keys depend on the current link, so that a request cannot be replayed on the next one. */
-  const keysWith = ({ key }: Member, sender: PeerId) =>
+  /** The keys depend on the link that is being left, so that a request cannot be replayed to undo a later move. */
+  const keysWith = ({ key }: Member, sender: PeerId, left: Invitation.Invitation) =>
     Effect.try(() => {
       const secret = keyPair!.agree(hexToBytes(key))
-      const { topic } = Invitation.keysOf(config.invitation!)
+      const { topic } = Invitation.keysOf(left)
       const derive = (use: string): Uint8Array => Invitation.deriveKey(secret, `move ${use} ${topic} ${sender}`)
       return { request: derive("request"), confirmation: derive("confirmation") }
     })
 
-  const accept = (text: string, from: PeerId): boolean => {
+  const accept = Effect.fnUntraced(function*(text: string, from: PeerId) {
     const invitation = Either.getOrNull(Invitation.parse(text))
-    if (invitation === null || onMove === undefined || moderator()?.peerId !== from) return false
-    onMove(invitation)
+    if (invitation === null || setup.saveMove === undefined || moderator()?.peerId !== from) return false
+    if (Redacted.value(invitation) !== Redacted.value(current)) {
+      former = current
+      current = invitation
+      changes.publish(invitation)
+    }
+    yield* setup.saveMove(invitation)
     return true
-  }
+  })
 
   const passOn = ({ hops, sealed, to }: SealedMove): Effect.Effect<Uint8Array, unknown> => {
     const linked = [...directory.others().values()].flatMap(({ card, via }) => via === "link" ? card : [])
@@ -76,10 +90,13 @@ const make = Effect.gen(function*() {
       const sender = moderator()
       if (move === null || sender === undefined) return null
       if (move.to !== self) return yield* passOn(move)
-      const keys = yield* keysWith(sender, sender.peerId)
-      const plain = Envelope.open(keys.request, move.sealed)
-      const isAccepted = plain !== null && accept(new TextDecoder().decode(plain), sender.peerId)
-      return isAccepted ? Envelope.seal(keys.confirmation, plain, random) : null
+      for (const left of [current, former]) {
+        const keys = yield* keysWith(sender, sender.peerId, left)
+        const plain = Envelope.open(keys.request, move.sealed)
+        const isAccepted = plain !== null && (yield* accept(new TextDecoder().decode(plain), sender.peerId))
+        if (isAccepted) return Envelope.seal(keys.confirmation, plain, random)
+      }
+      return null
     }))
 
   const isBeyond = ({ peerId }: Member): boolean => directory.others().get(peerId)?.via === "replica"
@@ -88,7 +105,7 @@ const make = Effect.gen(function*() {
     if (!isBeyond(member)) {
       return isAnswer(yield* calls.ask(to, "party", encodeBody({ _tag: "move", invitation }, "msgpack")))
     }
-    const keys = yield* keysWith(member, self)
+    const keys = yield* keysWith(member, self, former)
     const answer = yield* passOn({ to, hops: 2, sealed: Envelope.seal(keys.request, utf8ToBytes(invitation), random) })
     return Envelope.open(keys.confirmation, answer) !== null
   })
@@ -101,20 +118,36 @@ const make = Effect.gen(function*() {
         Effect.isFailure
       ), { concurrency: "unbounded" })
 
-  return PartyMoves.of({
-    accept,
-    move: Effect.fnUntraced(function*(invitation) {
-      if (moderator()?.peerId !== self) {
-        return yield* new MembersError({ reason: "moderator", detail: "Only the moderator can move the game." })
-      }
-      const others = party.list().members.filter(({ isSelf }) => !isSelf)
-      const far = others.filter(isBeyond)
-      const near = others.filter((member) => !isBeyond(member))
-      const asked = run(leftBehind(far, invitation))
-      yield* Effect.timeoutOption(asked.await, headStartMs)
-      return [...yield* leftBehind(near, invitation), ...yield* Fiber.join(asked)].map(({ peerId }) => peerId)
-    })
+  /** A Node process keeps the invitation that its operator has given it. */
+  const processes = (): ReadonlyArray<Member> => [
+    ...party.withoutCard(),
+    ...linkedCards(directory).flatMap((card) => card.party?.companions ?? []).map(({ member }) => member)
+  ]
+
+  const allOnline = Effect.scoped(Effect.gen(function*() {
+    const done = yield* Effect.makeLatch()
+    const check = (): void => party.list().members.every(({ isOnline }) => isOnline) ? done.unsafeOpen() : undefined
+    yield* party.onChange(check)
+    check()
+    yield* done.await
+  }))
+
+  const move = Effect.fnUntraced(function*(invitation: string) {
+    const notModerator = new MembersError({ reason: "moderator", detail: "Only the moderator can move the game." })
+    if (moderator()?.peerId !== self) return yield* notModerator
+    const stay = processes()
+    // The lock also keeps anybody from joining a tab that has not moved yet.
+    yield* party.lockOut(stay)
+    yield* Effect.timeoutOption(allOnline, returnWithinMs)
+    // The moderator goes first, so that a reload in the middle of the move leads it to the new link.
+    if (!(yield* accept(invitation, self))) return yield* notModerator
+    const silent = yield* leftBehind(party.list().members.filter(({ isSelf }) => !isSelf), invitation)
+    const linked = party.list().members.filter(({ isOnline, key }) => isOnline && silent.some((one) => one.key === key))
+    if (linked.length > 0) yield* party.lockOut(linked)
+    return [...new Set([...stay, ...silent].map(({ peerId }) => peerId))]
   })
+
+  return PartyMoves.of({ accept, move: (invitation) => oneAtATime(move(invitation)) })
 })
 
 export const layer = Layer.scoped(PartyMoves, make)

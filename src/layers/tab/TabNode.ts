@@ -11,6 +11,7 @@ import type { Discovery } from "../../services/Discovery.ts"
 import type { MessageQueues } from "../../services/MessageQueues.ts"
 import type { BeatChannel } from "../../services/network/BeatChannel.ts"
 import { MembersStore } from "../../services/network/ClusterMembers.ts"
+import * as InvitationChanges from "../../services/network/InvitationChanges.ts"
 import type { Meeting } from "../../services/network/Meeting.ts"
 import { IdentityError, NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
@@ -117,6 +118,7 @@ export const layer = <E>({ game, load, transport, ...setup }: Options<E>) =>
       Layer.succeed(TabRole, runs.service),
       Layer.succeed(TabSetup, setup),
       membersIn(store),
+      Layer.fresh(InvitationChanges.layer),
       Layer.succeed(Pairing, isCommitted ? null : yield* StoredPair.make(store)),
       Layer.fresh(Supervisor.layer)
     )

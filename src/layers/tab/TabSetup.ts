@@ -1,5 +1,5 @@
 /** What a tab's node was started with. All of its layers can read it. */
-import { Context } from "effect"
+import { Context, type Effect } from "effect"
 import type { Facts } from "../../core/tab/Joining.ts"
 import type { ReplicaCount } from "../../core/tab/ReplicaCount.ts"
 import type { Invitation } from "../../protocol/Invitation.ts"
@@ -18,6 +18,7 @@ interface WaitHooks {
 }
 
 export interface Setup extends WaitHooks {
+  /** The invitation at the start. See `InvitationChanges`. */
   readonly invitation: Invitation
   /** Whether this tab created the invitation. Any other tab waits for a host, unless it has the match stored. */
   readonly isFounder: boolean
@@ -35,8 +36,8 @@ export interface Setup extends WaitHooks {
   readonly onParty?:
     | ((facts: Pick<Facts, "lacksRules" | "migrationFailure" | "party" | "standing">) => void)
     | undefined
-  /** Called when the moderator asks this tab to continue under a new invitation. */
-  readonly onMove?: ((invitation: Invitation) => void) | undefined
+  /** Records that the node has moved to this invitation, so that it starts with it next time. It may be repeated. */
+  readonly saveMove?: ((invitation: Invitation) => Effect.Effect<unknown>) | undefined
   /** Belongs to this node alone. */
   readonly store: Store
   /** Browsers offer locks only over HTTPS and on localhost. */

@@ -2,11 +2,14 @@
 import { Context, type Effect, type Scope } from "effect"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { Member, MemberList } from "../../protocol/Members.ts"
+import type { MembersError } from "../network/ClusterMembers.ts"
 
 export class WiderParty extends Context.Tag("hostless/WiderParty")<WiderParty, {
   /** False for a node that has been removed or is locked out. */
   readonly admits: (peer: PeerId) => boolean
   readonly list: () => MemberList
+  /** Locks the party to its members other than these, which get a moment to hand over. Only the moderator may. */
+  readonly lockOut: (members: ReadonlyArray<Member>) => Effect.Effect<void, MembersError>
   /** How long `list` stays the same if nobody comes or goes. It is infinite while nobody is away. */
   readonly steadyForMs: () => number
   /** The linked members that have no card, which are Node processes. */

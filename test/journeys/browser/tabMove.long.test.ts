@@ -1,4 +1,4 @@
-/** "Move to a new link" restarts the node of every tab. `tabRemoval.long.test.ts` presses the button; this checks the ledger, and reports the pause. */
+/** "Move to a new link" while all play. `tabRemoval.long.test.ts` presses the button; this checks the ledger, and reports the pause. */
 import { assert, describe, test } from "vitest"
 import { figure } from "../process/nodes.ts"
 import { findChromium } from "./chromium.ts"
@@ -6,21 +6,29 @@ import { checkHistory, latest, longestGapMs, playing, until } from "./ledger.ts"
 import { gather } from "./ledgerTabs.ts"
 
 describe.skipIf(findChromium() === null)("a move to a new link (skipped without Chromium)", () => {
-  test("loses nothing, and loads the next Workers while play continues", async () => {
-    const { link, players } = await gather(3)
+  test("keeps the Workers and the host, loses nothing, and outlasts that host", async () => {
+    const { link, open, players } = await gather(3)
     const { epoch } = latest(players[0]!)
     const beganMs = Date.now()
-    const events = players.map(({ tab: { page } }) => {
-      const seen: Array<string> = []
-      page.workers()[0]!.on("close", () => seen.push("old Worker ended"))
-      page.on("worker", () => seen.push("next Worker started"))
-      return seen
-    })
-    await players[0]!.tab.page.evaluate("room.opening.tab.node.move()")
-    await until("all to move", () => players.every((one) => one.tab.page.url() !== link && latest(one).epoch > epoch))
+    const events: Array<string> = []
+    for (const { tab: { page } } of players) {
+      page.workers()[0]!.on("close", () => events.push("a Worker ended"))
+      page.on("worker", () => events.push("a Worker started"))
+    }
+    const answer = await players[0]!.tab.page.evaluate("room.opening.tab.node.move()")
+    assert.deepEqual(answer, { isDone: true, text: "[]" })
+    await until("all to move", () => players.every((one) => one.tab.page.url() !== link))
     await playing(players)
-    checkHistory(players)
-    for (const seen of events) assert.deepEqual(seen, ["next Worker started", "old Worker ended"])
     figure("the pause during a move", Math.max(...players.map((one) => longestGapMs(one, beganMs))))
+    assert.deepEqual(events, [])
+    assert.deepEqual(players.map((one) => latest(one).epoch), [epoch, epoch, epoch])
+
+    players.push(await open(players[1]!.tab.page.url(), { isPhone: false, viewsPerLog: 1 }))
+    await playing(players)
+    const [host, ...others] = players
+    await host!.tab.page.close()
+    await until("another host", () => others.every((one) => latest(one).epoch > epoch))
+    await playing(others)
+    checkHistory(players)
   })
 })

@@ -9,7 +9,6 @@ import { layer, PartyMoves } from "../../../src/layers/tab/PartyMoves.ts"
 import { TabSetup } from "../../../src/layers/tab/TabSetup.ts"
 import * as Invitation from "../../../src/protocol/Invitation.ts"
 import { NodeIdentity } from "../../../src/services/network/NodeIdentity.ts"
-import { ClusterConfig } from "../../../src/services/node/ClusterConfig.ts"
 import { WiderParty } from "../../../src/services/tab/WiderParty.ts"
 
 const tabs = [1, 2, 3, 4].map((n) => keyPairOf(new Uint8Array(32).fill(n)))
@@ -23,6 +22,7 @@ const movedBy = Effect.fnUntraced(function*(sender: number) {
     const members = tabs.map((tab, at) => ({
       ...tab,
       isSelf: at === own,
+      isOnline: true,
       isModerator: at === (own === sender ? own : 0)
     }))
     const others = new Map(
@@ -33,11 +33,21 @@ const movedBy = Effect.fnUntraced(function*(sender: number) {
     )
     return Layer.build(
       Layer.provide(layer, [
-        ClusterConfig.layer({ invitation }),
         Layer.succeed(NodeIdentity, self as never),
-        Layer.succeed(WiderParty, { list: () => ({ members }) } as never),
+        Layer.succeed(
+          WiderParty,
+          {
+            list: () => ({ members }),
+            withoutCard: () => [],
+            lockOut: () => Effect.void,
+            onChange: () => Effect.void
+          } as never
+        ),
         Layer.succeed(Directory, { others: () => others } as never),
-        Layer.succeed(TabSetup, { onMove: () => moved.add(own) } as never),
+        Layer.succeed(
+          TabSetup,
+          { invitation, saveMove: () => Effect.sync(() => own === sender || moved.add(own)) } as never
+        ),
         Layer.succeed(Calls, {
           serve: (callee, handler) => void handlers.set(self.peerId + callee, handler),
           ask: (to, callee, body) =>

@@ -10,8 +10,8 @@ export interface EarlyWorker {
   readonly discard: () => void
 }
 
-export const startEarly = (start: StartWorker, needsEngine?: boolean): EarlyWorker => {
-  const early = [start(needsEngine)]
+export const startEarly = (start: StartWorker): EarlyWorker => {
+  const early = [start()]
   let failure: string | null = null
   early[0]!.addEventListener("error", ({ message }) => failure = message || "The node's Worker could not be loaded.")
   return {

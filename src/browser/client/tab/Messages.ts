@@ -63,11 +63,11 @@ export type Question =
   | { readonly _tag: "isSlow" }
   /** Asks the page to record whether the node's database is outdated. */
   | { readonly _tag: "outdated"; readonly isOutdated: boolean }
+  /** Asks the page to record that the node has moved to a new invitation. */
+  | { readonly _tag: "moved"; readonly invitation: string }
 
 export type FromWorker =
   /** Sent once the node runs, and on every change. */
   | { readonly _tag: "facts"; readonly facts: Facts; readonly isSaved: boolean }
-  /** The moderator asks this tab to continue under a new invitation. */
-  | { readonly _tag: "move"; readonly invitation: string }
   | Question & { readonly port: MessagePort }
   | { readonly _tag: "stopped"; readonly failure: string | null; readonly isRefused: boolean }

@@ -1,6 +1,6 @@
 /**
  * The page's handle on its node. It reports the node's progress, and outlasts a restart: the node starts again when the tab
- * changes to another match of its link, and when the match moves to a new link.
+ * changes to another match of its link. A move to a new link needs none.
  */
 import { bytesToHex, hexToBytes, randomBytes, utf8ToBytes } from "@noble/hashes/utils.js"
 import { Either, Redacted } from "effect"
@@ -11,12 +11,12 @@ import * as Invitation from "../../../protocol/Invitation.ts"
 import type { Found, Place } from "../../../protocol/InvitationLink.ts"
 import { listen, type PortMessage, postBytes } from "../../../protocol/PagePorts.ts"
 import type { Visitor } from "../../../protocol/Party.ts"
-import { repeat, sleep } from "../../webrtc/Clock.ts"
+import { repeat } from "../../webrtc/Clock.ts"
 import { ClientError } from "../ClientError.ts"
 import { Listeners } from "../Listeners.ts"
 import { randomToken, type StorageLike } from "../TabStore.ts"
 import type { Endpoint, Transport } from "../Transport.ts"
-import { startEarly, type StartWorker } from "./EarlyWorker.ts"
+import type { StartWorker } from "./EarlyWorker.ts"
 import * as Link from "./Link.ts"
 import type { Answer, Order } from "./Messages.ts"
 import { type Ending, NodeRun, type Owner } from "./NodeRun.ts"
@@ -96,12 +96,10 @@ const portEndpoint = ({ attach, channel, isRunning, order }: OwnNode): Endpoint 
 })
 
 /** Why a node starts again. `abandoned` is a change of match that leaves play behind. */
-export type Restart = "moved" | "switched" | "abandoned"
+export type Restart = "switched" | "abandoned"
 
 /** Stages also change with time. */
 const refreshEveryMs = 500
-/** Lets the confirmation of a move reach the moderator. */
-const confirmMs = 1_500
 
 const noParty: Party = { people: [], isLocked: false }
 
@@ -112,6 +110,8 @@ export class NodeInTab implements Owner {
   link = ""
   /** Reports a restart once `storage` is that of the new run. */
   readonly restarts = new Listeners<Restart>()
+  /** Reports a move to a new link, once `link` and `place` show it. */
+  readonly moves = new Listeners<void>()
   /** Resolves once the node has stopped for good and has released its slot. */
   readonly ended: Promise<void>
   readonly storage: StorageLike = {
@@ -124,8 +124,6 @@ export class NodeInTab implements Owner {
   private progress!: Progress
   /** Set from the decision to restart until the new run has begun. */
   private restarting: Promise<void> | null = null
-  /** Set during a move, whose request may arrive several times. */
-  private moving: Promise<void> | null = null
   private readonly changes = new Listeners<TabStatus>()
   private readonly running = new AbortController()
   private isStopping = false
@@ -261,13 +259,8 @@ export class NodeInTab implements Owner {
 
   /** Moves the match and the open tabs to a new link, and unlocks it. The answer lists the ids of the nodes left behind. */
   async move(): Promise<Answer> {
-    // The rooms take no orders while the tabs meet again. Until then the party's lock keeps newcomers out.
-    await this.lockRooms(false)
-    const invitation = Invitation.create()
-    const answer = await this.order({ path: "api/party/move", body: Redacted.value(invitation) })
-    if (!answer.isDone) return answer
-    await this.moveTo(invitation)
-    await this.order({ path: "api/members/unlock", body: "" })
+    const answer = await this.order({ path: "api/party/move", body: Redacted.value(Invitation.create()) })
+    if (answer.isDone) await this.lock(false)
     return answer
   }
 
@@ -279,7 +272,16 @@ export class NodeInTab implements Owner {
 
   readonly own = (): Own => this.progress.own
 
-  readonly moved = (invitation: string): void => void this.moveTo(Redacted.make(invitation))
+  readonly moved = (invitation: Invitation.Invitation): void => {
+    const old = this.place.invitation
+    // A tab that is changing to another match stays on its link.
+    if (this.restarting !== null || Redacted.value(invitation) === Redacted.value(old)) return
+    rememberMove(this.run.slot, old, invitation)
+    this.run.moveTo(invitation)
+    this.progress.moved()
+    this.show({ invitation, match: "" })
+    this.moves.emit()
+  }
 
   readonly changed = (): void => {
     const { facts, isOver } = this.run
@@ -300,52 +302,32 @@ export class NodeInTab implements Owner {
     void this.restart(place, match === null ? "found" : "switch")
   }
 
-  /** Play continues until the others restart too. Meanwhile the next Worker loads, which shortens the pause. */
-  private moveTo(invitation: Invitation.Invitation): Promise<void> {
-    this.moving ??= (async () => {
-      const next = startEarly(this.worker, true)
-      await sleep(this.page.clock, confirmMs)
-      await this.restart({ invitation, match: "" }, "move", next.take)
-      next.discard()
-    })().finally(() => this.moving = null)
-    return this.moving
-  }
-
-  private restart(place: Place, how: "found" | "switch" | "move", worker = this.worker): Promise<void> {
+  private restart(place: Place, how: "found" | "switch"): Promise<void> {
     if (this.isStopping || this.run.isOver) return Promise.resolve()
     this.restarting ??= (async () => {
       const { progress, run } = this
       const wasWaiting = progress.own.standing === "waiting"
       const back = how === "switch" && !wasWaiting ? this.place.match : null
       const hadPlay = run.slot.hasPlay()
-      const old = this.place.invitation
       run.stop()
       await Promise.resolve()
       this.report({ ...starting, isSaved: this.status.isSaved }, noParty)
       await run.ended
-      if (how !== "move") run.slot.update({ isLeft: true })
-      await this.begin(place, how === "move" ? { keep: run.slot.name } : how, back, worker)
-      if (how === "move") rememberMove(this.run.slot, old, place.invitation)
-      this.restarts.emit(how === "move" ? "moved" : hadPlay ? "abandoned" : "switched")
+      run.slot.update({ isLeft: true })
+      await this.begin(place, how, back)
+      this.restarts.emit(hadPlay ? "abandoned" : "switched")
     })().catch(({ message }: Error) => this.end({ failure: message })).finally(() => this.restarting = null)
     return this.restarting
   }
 
   /** `back` is the match to return to if nobody is left in this one. */
-  private async begin(
-    { invitation, match }: Place,
-    how: Slots.Choice,
-    back: string | null,
-    worker = this.worker
-  ): Promise<void> {
+  private async begin({ invitation, match }: Place, how: Slots.Choice, back: string | null): Promise<void> {
     const { page } = this
     const lost = (): void => this.run.end("Another tab has taken over this tab's seat.")
     const slot = await Slots.take(page, { topic: Invitation.keysOf(invitation).topic, match }, how, lost)
-    const before = this.place
-    this.place = { invitation, match: slot.match }
-    this.link = Link.show(page, { ...this.place, inviter: this.inviter }, before)
+    this.show({ invitation, match: slot.match })
     try {
-      this.run = new NodeRun(this, worker(), this.place, slot, typeof how === "object")
+      this.run = new NodeRun(this, this.worker(), this.place, slot)
     } catch (error) {
       slot.release()
       throw error
@@ -353,6 +335,11 @@ export class NodeInTab implements Owner {
     const { run } = this
     this.progress = new Progress(page, run, { inviter: this.inviter, back, match: slot.match, switchTo: this.switchTo })
     void run.ended.then((ending) => this.restarting === null && this.end(ending))
+  }
+
+  private show(place: Place): void {
+    this.link = Link.show(this.page, { ...place, inviter: this.inviter }, this.place)
+    this.place = place
   }
 
   private end({ failure, isRefused }: Ending): void {

@@ -2,11 +2,11 @@
 import { Redacted } from "effect"
 import type { Facts } from "../../../core/tab/Joining.ts"
 import { Matches, type Own } from "../../../core/tab/Matches.ts"
-import { listenMsAfter } from "../../../core/tab/Settings.ts"
 import * as Invitation from "../../../protocol/Invitation.ts"
 import { clusterOf, type Place } from "../../../protocol/InvitationLink.ts"
 import { listen } from "../../../protocol/PagePorts.ts"
 import { Signpost, type Visitor } from "../../../protocol/Party.ts"
+import type { MeetingDriver } from "../../webrtc/Driver.ts"
 import { randomToken } from "../TabStore.ts"
 import type { Answer, FromWorker, Order, ToWorker } from "./Messages.ts"
 import type { Page } from "./Page.ts"
@@ -25,7 +25,8 @@ export interface Owner {
   readonly visitor: Visitor
   readonly own: () => Own
   readonly changed: () => void
-  readonly moved: (invitation: string) => void
+  /** The node has moved to this invitation. It may be reported more than once. */
+  readonly moved: (invitation: Invitation.Invitation) => void
 }
 
 /** How long the node may take to hand over and save. */
@@ -37,38 +38,33 @@ export class NodeRun {
   isSaved = true
   /** When the run began, or last had a host. */
   hostedAtMs: number
-  readonly matches: Matches
+  /** Both are set by `listenAt`. */
+  matches!: Matches
+  private signposts!: Topic.Topic<Signpost>
   /** Resolves once the node has stopped and has released its slot. */
   readonly ended: Promise<Ending>
   private readonly running = new AbortController()
   private isStopping = false
-  private readonly signposts: Topic.Topic<Signpost>
+  /** The node's own connections to the meeting servers. */
+  private readonly sharedMeeting: MeetingDriver
 
   constructor(
     private readonly owner: Owner,
     private readonly worker: Worker,
     place: Place,
-    readonly slot: Slot,
-    hasMoved: boolean
+    readonly slot: Slot
   ) {
-    const { page, settings: { replicas, timeouts: usual, ...servers }, visitor } = owner
-    // Nobody can be hosting on a link that has just been made.
-    const timeouts = hasMoved ? { listenMs: listenMsAfter.never, ...usual } : usual
+    const { page, settings: { replicas, timeouts, ...servers }, visitor } = owner
     const { signal } = this.running
     this.hostedAtMs = page.clock.nowMs()
-    this.matches = new Matches(place.match, randomToken(), page.clock.dateMs())
 
     const meeting = page.meeting(servers.relays)
     const shared = Topic.sharing(meeting)
     const { port1, port2: bridge } = page.channel()
     const connections = page.serve(port1, servers, shared.owner)
-    const { signalling, topic } = Invitation.keysOf(place.invitation)
-    const key = Invitation.deriveKey(signalling, "signposts")
+    this.sharedMeeting = shared.guest
     // The founder's match meets on the link's own topic, so it needs no second connection.
-    this.signposts = Topic.join(place.match === "" ? shared.guest : meeting, { topic, key }, Signpost, {
-      message: (signpost) => this.announce(this.matches.hear(signpost, owner.own(), page.clock.dateMs())),
-      connected: () => this.matches.callSoon()
-    })
+    this.listenAt(place, place.match === "" ? shared.guest : meeting)
     this.ended = new Promise((resolve) =>
       signal.addEventListener("abort", () => {
         this.signposts.close()
@@ -98,6 +94,13 @@ export class NodeRun {
     this.announce(this.matches.due(this.owner.own(), this.owner.page.clock.dateMs()))
   }
 
+  /** The node has moved to this link, and the matches of the old one stay behind. */
+  moveTo(invitation: Invitation.Invitation): void {
+    this.slot.moveTo(Invitation.keysOf(invitation).topic)
+    this.signposts.close()
+    this.listenAt({ invitation, match: "" }, this.sharedMeeting)
+  }
+
   order(order: Order): Promise<Answer> {
     const { port1, port2: port } = this.owner.page.channel()
     this.post({ _tag: "order", ...order, port }, port)
@@ -123,6 +126,17 @@ export class NodeRun {
     this.running.abort({ failure, isRefused } satisfies Ending)
   }
 
+  private listenAt({ invitation, match }: Place, meeting: MeetingDriver): void {
+    const { owner } = this
+    const { signalling, topic } = Invitation.keysOf(invitation)
+    const key = Invitation.deriveKey(signalling, "signposts")
+    this.matches = new Matches(match, randomToken(), owner.page.clock.dateMs())
+    this.signposts = Topic.join(meeting, { topic, key }, Signpost, {
+      message: (signpost) => this.announce(this.matches.hear(signpost, owner.own(), owner.page.clock.dateMs())),
+      connected: () => this.matches.callSoon()
+    })
+  }
+
   private rankSpare({ hasHost, linked }: Facts): void {
     if (hasHost || linked > 0) this.slot.update({ isLast: linked === 0 })
   }
@@ -146,8 +160,9 @@ export class NodeRun {
       case "outdated":
         this.slot.update({ isOutdated: message.isOutdated })
         return message.port.postMessage(null, [])
-      case "move":
-        return this.owner.moved(message.invitation)
+      case "moved":
+        this.owner.moved(Redacted.make(message.invitation))
+        return message.port.postMessage(null, [])
       case "facts":
         if (this.facts === null || this.facts.hasHost) this.hostedAtMs = page.clock.nowMs()
         if (message.facts.standing === "played" && !this.slot.hasPlay()) this.slot.update({ hasPlay: true })

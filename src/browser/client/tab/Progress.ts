@@ -67,7 +67,7 @@ export class Progress {
   private hostedSinceMs: number | null = null
   private dialledAtMs: number | null = null
 
-  constructor(private readonly page: Page, private readonly run: NodeRun, private readonly choices: Choices) {
+  constructor(private readonly page: Page, private readonly run: NodeRun, private choices: Choices) {
     this.version = new VersionCheck(page)
     void loadWording(page.languages).then((wording) => this.wording = wording)
     if (run.slot.occupied !== null) void this.watchOtherTab(run.slot.occupied)
@@ -126,6 +126,11 @@ export class Progress {
     }
     const isDeserted = back !== null && !this.hasPlayed && stage === "nobody" && (back > match || waitedMs >= swappedMs)
     return { status, follow: isDeserted ? back : follow }
+  }
+
+  /** The match has moved to a new link, which has no other match to return to. */
+  moved(): void {
+    this.choices = { ...this.choices, back: null, match: "" }
   }
 
   private async watchOtherTab(slot: string): Promise<void> {

@@ -15,6 +15,7 @@ import type { Page } from "./Page.ts"
 export interface Slot {
   /** The name of the slot's lock, of its database, and of its record in the `DurableStorage`. */
   readonly name: string
+  /** The match when the slot was taken. */
   readonly match: string
   /** Whether the match was started in this slot. */
   readonly isFounder: boolean
@@ -26,6 +27,8 @@ export interface Slot {
   readonly isSpare: () => boolean
   readonly hasPlay: () => boolean
   readonly update: (change: Pick<Stored, "hasPlay" | "isLast" | "isLeft" | "isOutdated" | "isSpare">) => void
+  /** Takes the slot to a new link, whose first match it then holds. */
+  readonly moveTo: (topic: string) => void
   /** Keeps the slot for at least the game's lifetime from now. Returns for how long it is kept. */
   readonly keepFor: (lifetimeMs: number) => number
   /** For the client's seats. */
@@ -56,9 +59,8 @@ interface Stored {
  * - `open`: the match that this browser was in last, or else the given one.
  * - `switch`: the given match.
  * - `found`: a new slot, in which the match is started.
- * - `keep`: that slot, which moves to the given topic.
  */
-export type Choice = "open" | "switch" | "found" | { readonly keep: string }
+export type Choice = "open" | "switch" | "found"
 
 const rankOf = ({ isLast, isSpare }: Stored): number => Number(isSpare === true && isLast !== true)
 
@@ -126,25 +128,27 @@ export const take = async (
   lost: () => void
 ): Promise<Slot> => {
   const { match, topic } = place
-  const session = sessionOf(page, topic)
+  let session = sessionOf(page, topic)
   const all = storedSlots(page)
-  const kept = typeof choice === "string" ? null : choice.keep
   const fits = (slot: Stored): boolean =>
     slot.topic === topic &&
     (choice === "open" ? slot.isLeft !== true : choice === "switch" && (slot.match ?? "") === match)
-  const own = all.find((slot) => kept === null ? slot.name === session.read("slot") && fits(slot) : slot.name === kept)
-  const name = kept ?? `hostless-node-${randomToken()}`
-  const fresh: Stored = { name, ...place, isFounder: choice === "found", hasPlay: kept !== null, usedAtMs: 0 }
+  const own = all.find((slot) => slot.name === session.read("slot") && fits(slot))
+  const name = `hostless-node-${randomToken()}`
+  const fresh: Stored = { name, ...place, isFounder: choice === "found", hasPlay: false, usedAtMs: 0 }
   const waitMs = choice !== "open" || (own !== undefined && session.read("state") === "left") ? reloadMs : 0
   const candidates = own === undefined ? all.filter(fits).sort((a, b) => rankOf(a) - rankOf(b)) : [own]
 
   const use = (found: Stored, unlock: Release | null): Slot => {
     // The previous holder may have changed the record while this tab waited for the lock.
     const latest = storedSlots(page).find((one) => one.name === found.name) ?? found
-    let slot: Stored = { ...latest, ...kept !== null && place, isLeft: false }
-    touch(page, slot)
-    session.write("slot", slot.name)
-    session.write("state", "open")
+    let slot: Stored = { ...latest, isLeft: false }
+    const enter = (): void => {
+      touch(page, slot)
+      session.write("slot", slot.name)
+      session.write("state", "open")
+    }
+    enter()
     for (const old of all) {
       if (old !== found && page.clock.dateMs() - old.usedAtMs > keptMs(old)) erase(page, old.name).catch(console.warn)
     }
@@ -154,13 +158,18 @@ export const take = async (
       isFounder: slot.isFounder,
       isOutdated: slot.isOutdated === true,
       storage: storageOf(page, slot.name),
-      occupied: kept === null && found !== (candidates[0] ?? found) ? candidates[0]!.name : null,
-      isNew: kept === null && !candidates.includes(found),
+      occupied: found !== (candidates[0] ?? found) ? candidates[0]!.name : null,
+      isNew: !candidates.includes(found),
       isSpare: () => slot.isSpare === true,
       hasPlay: () => slot.hasPlay !== false,
       update: (change) => {
         slot = { ...slot, ...change }
         touch(page, slot)
+      },
+      moveTo: (topic) => {
+        slot = { ...slot, topic, match: "" }
+        session = sessionOf(page, topic)
+        enter()
       },
       keepFor: (lifetimeMs) => {
         slot = { ...slot, lifetimeMs }
@@ -178,5 +187,5 @@ export const take = async (
     const unlock = await page.lock(slot.name, slot === own ? waitMs : 0, lost)
     if (unlock !== null) return use(slot, unlock)
   }
-  return use({ ...fresh, isSpare: kept === null && candidates.length > 0 }, await page.lock(fresh.name, 0, lost))
+  return use({ ...fresh, isSpare: candidates.length > 0 }, await page.lock(fresh.name, 0, lost))
 }

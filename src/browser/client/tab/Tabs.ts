@@ -50,7 +50,7 @@ export const open = async (page: Page, { found: given, worker, ...settings }: Se
   const start = async (before: Started | undefined): Promise<NodeInTab> => {
     await before?.node.then(({ ended }) => ended)
     const node = await NodeInTab.start(page, settings, worker, found, given === null)
-    node.restarts.add(() => page.nodes.set(Redacted.value(node.place.invitation), started))
+    node.moves.add(() => page.nodes.set(Redacted.value(node.place.invitation), started))
     return node
   }
   const known = page.nodes.get(key) as Started | undefined

@@ -91,8 +91,7 @@ export class FrameRelay {
       } else if (message?.[0] === "join" && welcomed !== null && member === null) {
         member = this.join({ client, ...welcomed, endpoint: message[1], token: message[2] })
       } else if (message?.length === 4 && welcomed !== null) {
-        const source = { topic: welcomed.topic, address: client.address }
-        if (this.witness?.receive(source, message, nowMs)) client.send(["granted", message[2]])
+        if (this.witness?.receive(client.address, message, nowMs)) client.send(["granted", message[2]])
       } else return false
       return true
     }

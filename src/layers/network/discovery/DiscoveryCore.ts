@@ -4,6 +4,7 @@ import type { Mac } from "../../../core/network/udp/AddressValidation.ts"
 import type { Announcement } from "../../../protocol/Discovery.ts"
 import { ClientPort } from "../../../services/clients/ClientPort.ts"
 import type { DiscoveryService, Place } from "../../../services/Discovery.ts"
+import { InvitationChanges } from "../../../services/network/InvitationChanges.ts"
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import { SecureRandom } from "../../../services/network/SecureRandom.ts"
 import { Application } from "../../../services/node/Application.ts"
@@ -41,7 +42,10 @@ export type Needs = NodeIdentity | ClusterConfig | Application
 export const make = Effect.fnUntraced(function*<Source>(carrier: Carrier<Source>) {
   const { incarnation, name, peerId } = yield* NodeIdentity
   const { announceEveryMs, cluster, invitation } = yield* ClusterConfig
-  const seals = SealedCalls.ofNode(invitation, yield* SecureRandom)
+  const randomBytes = yield* SecureRandom
+  const invitations = yield* InvitationChanges
+  let seals = SealedCalls.ofNode(invitation, randomBytes)
+  invitations.listen((next) => seals = SealedCalls.ofNode(next, randomBytes))
   const application = yield* Application
   const serves = yield* ServedRules
   const clock = yield* Effect.clock
@@ -59,8 +63,8 @@ export const make = Effect.fnUntraced(function*<Source>(carrier: Carrier<Source>
   yield* Effect.addFinalizer(() => Effect.sync(() => [subscribers, namesakes].forEach((each) => each.end())))
 
   const builderFor =
-    (kind: Announcement["kind"], { port }: Place, { seal } = seals[0], proof?: string): DatagramBuilder => (address) =>
-      seal(DiscoveryTable.encode(table.own(kind, { address, port }, proof)))
+    (kind: Announcement["kind"], { port }: Place, seal?: SealedCalls.Seal, proof?: string): DatagramBuilder =>
+    (address) => (seal ?? seals[0]).seal(DiscoveryTable.encode(table.own(kind, { address, port }, proof)))
   const broadcast = (kind: Announcement["kind"], place: Place): Effect.Effect<void> =>
     Effect.sync(() => carrier.broadcast(builderFor(kind, place)))
 

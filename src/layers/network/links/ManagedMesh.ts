@@ -4,6 +4,7 @@ import { AddressLimits } from "../../../services/clients/AddressLimits.ts"
 import { Discovery } from "../../../services/Discovery.ts"
 import { MessageQueues } from "../../../services/MessageQueues.ts"
 import { BeatChannel } from "../../../services/network/BeatChannel.ts"
+import { InvitationChanges } from "../../../services/network/InvitationChanges.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
 import { runner } from "../../../services/node/Supervisor.ts"
 import { MessageTap } from "../../../services/node/Tracing.ts"
@@ -61,6 +62,12 @@ export const make = Effect.fnUntraced(function*(options: MeshOptions) {
     (effect) => run(effect),
     attach
   )
+  const invitations = yield* InvitationChanges
+  invitations.listen((next) => {
+    privacy?.moveTo(next)
+    // These have begun their handshake with the old invitation.
+    for (const link of Array.from(mesh.table.pending)) mesh.abort(link)
+  })
   if (privacy !== undefined) (yield* BeatChannel).protect?.(mesh.heartbeats)
   if (privacy !== undefined && (yield* ClusterConfig).guest === true) {
     run(Privacy.warnIfNobodyFound(mesh.service()))

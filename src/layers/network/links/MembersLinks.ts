@@ -2,6 +2,7 @@
 import { Context, Deferred, Effect, Layer, Schedule } from "effect"
 import { KnownMembers, named, presentForMs, succeedAfterMs } from "../../../core/network/KnownMembers.ts"
 import * as Rosters from "../../../core/network/MemberRoster.ts"
+import { tabSettings } from "../../../core/tab/Settings.ts"
 import { encodeBody } from "../../../protocol/Frame.ts"
 import { type PeerId, readable } from "../../../protocol/Ids.ts"
 import { knownMax, type Member, Report, type Roster } from "../../../protocol/Members.ts"
@@ -20,7 +21,7 @@ import { TabPresence } from "../../../services/tab/TabPresence.ts"
 import { WiderParty } from "../../../services/tab/WiderParty.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 import { Calls } from "./Calls.ts"
-import { notAdmitted } from "./NotAdmitted.ts"
+import { notAdmitted, notAdmittedByTabs } from "./NotAdmitted.ts"
 
 /** How long a removed node may take to hand over and leave. If it is the host, the others then see no failover. */
 const leaveWithinMs = 1_000
@@ -69,7 +70,7 @@ const makeDecisions = Effect.fnUntraced(function*(
   known: KnownMembers,
   nowMs: () => number,
   { publish, unlessExcluded, warn }: Publisher
-): Effect.fn.Return<Omit<MembersService, "excluded">> {
+): Effect.fn.Return<Omit<MembersService, "excluded"> & Pick<WiderParty["Type"], "lockOut">> {
   const oneAtATime = (yield* Effect.makeSemaphore(1)).withPermits(1)
   const by = known.own.key
   const keys = (): ReadonlyArray<string> => known.present(nowMs()).map(({ key }) => key)
@@ -85,6 +86,20 @@ const makeDecisions = Effect.fnUntraced(function*(
       yield* Effect.logInfo(what)
     }).pipe(Effect.uninterruptible, oneAtATime)
 
+  /** Lets the members that `roster` refuses leave by themselves, and yields the change to it. */
+  const dismiss = Effect.fnUntraced(function*(members: ReadonlyArray<Member>, roster: Roster) {
+    const warned = Effect.forEach(members, ({ peerId }) => warn(peerId, roster), { concurrency: "unbounded" })
+    const left = Effect.repeat(Effect.sync(() => members.some(({ key }) => known.isOnline(key))), {
+      schedule: Schedule.spaced(checkEveryMs),
+      while: (isThere) => isThere
+    })
+    yield* Effect.timeoutOption(Effect.interruptible(Effect.zipRight(warned, left)), leaveWithinMs)
+    return () => Rosters.merge(known.roster, roster)
+  })
+
+  const lockWithout = (members: ReadonlyArray<Member>): Roster =>
+    Rosters.lock(known.roster, by, keys().filter((key) => !members.some((one) => one.key === key)))
+
   const removal = Effect.fnUntraced(function*(text: string) {
     const found = named(known.present(nowMs()), text)
     const [member] = found
@@ -93,18 +108,13 @@ const makeDecisions = Effect.fnUntraced(function*(
     if (!known.isOlderThan(member)) return yield* isOlder(member)
     const record = { key: member.key, name: member.name, atMs: nowMs() }
     // The keys are fixed before the warning, so that the node cannot slip in with a new one while it leaves.
-    const roster = Rosters.remove(known.roster, by, record, keys())
-    const left = Effect.repeat(Effect.sync(() => known.isOnline(member.key)), {
-      schedule: Schedule.spaced(checkEveryMs),
-      while: (isThere) => isThere
-    })
-    yield* Effect.timeoutOption(Effect.interruptible(Effect.zipRight(warn(member.peerId, roster), left)), leaveWithinMs)
-    return () => Rosters.merge(known.roster, roster)
+    return yield* dismiss([member], Rosters.remove(known.roster, by, record, keys()))
   })
 
   return {
     list: Effect.sync(() => known.list(nowMs())),
     lock: decide("cluster locked", Effect.succeed(() => Rosters.lock(known.roster, by, keys()))),
+    lockOut: (members) => decide("cluster locked", Effect.suspend(() => dismiss(members, lockWithout(members)))),
     unlock: decide("cluster unlocked", Effect.succeed(() => Rosters.unlock(known.roster))),
     remove: (text) => Effect.annotateLogs(decide("member removed", removal(text)), { member: readable(text) })
   }
@@ -121,7 +131,7 @@ const confirmation = new Uint8Array(0)
 
 const make = Effect.fnUntraced(function*(admission: Admission) {
   const [links, calls, store, clock] = yield* Effect.all([PeerLinks, Calls, MembersStore, Effect.clock])
-  const [{ name, peerId }, { guest = false }] = yield* Effect.all([NodeIdentity, ClusterConfig])
+  const [{ name, peerId }, { cluster, guest = false }] = yield* Effect.all([NodeIdentity, ClusterConfig])
   const nowMs = (): number => Math.floor(clock.unsafeCurrentTimeMillis())
   const known = new KnownMembers({ key: admission.key, peerId, name }, guest, store?.found ?? null, nowMs())
   const keys = new Map<PeerId, string>()
@@ -132,8 +142,9 @@ const make = Effect.fnUntraced(function*(admission: Admission) {
   const excluded = yield* Deferred.make<never, MembersError>()
   const run = yield* runner("members")
 
+  const details = cluster === tabSettings.cluster ? notAdmittedByTabs : notAdmitted
   const exclude = (reason: Rosters.Refusal) =>
-    Deferred.fail(excluded, new MembersError({ reason, detail: notAdmitted[reason] }))
+    Deferred.fail(excluded, new MembersError({ reason, detail: details[reason] }))
   const save = Effect.suspend(() => {
     changes.publish()
     return store?.save(known.stored(nowMs())) ?? Effect.void
@@ -195,22 +206,21 @@ const make = Effect.fnUntraced(function*(admission: Admission) {
   )
   yield* save
 
-  const members = ClusterMembers.of({
-    ...yield* makeDecisions(known, nowMs, {
-      unlessExcluded: Effect.whenEffect(Deferred.await(excluded), Deferred.isDone(excluded)),
-      warn,
-      publish: Effect.gen(function*() {
-        yield* enforce
-        yield* save
-        yield* Effect.timeoutOption(
-          Effect.interruptible(Effect.forEach(sendAll(), (sent) => sent.await)),
-          confirmWithinMs
-        )
-      })
-    }),
-    excluded: Deferred.await(excluded)
+  const { lockOut, ...decisions } = yield* makeDecisions(known, nowMs, {
+    unlessExcluded: Effect.whenEffect(Deferred.await(excluded), Deferred.isDone(excluded)),
+    warn,
+    publish: Effect.gen(function*() {
+      yield* enforce
+      yield* save
+      yield* Effect.timeoutOption(
+        Effect.interruptible(Effect.forEach(sendAll(), (sent) => sent.await)),
+        confirmWithinMs
+      )
+    })
   })
+  const members = ClusterMembers.of({ ...decisions, excluded: Deferred.await(excluded) })
   return Context.add(Context.make(ClusterMembers, members), WiderParty, {
+    lockOut,
     admits: (peer) => known.admits(peer),
     list: () => known.list(nowMs()),
     steadyForMs: () => known.steadyForMs(nowMs()),

@@ -46,7 +46,7 @@ export class Privacy {
     private readonly self: PeerId,
     private readonly keyPair: KeyPair,
     /** The invitation's pre-shared key. It is null only if there are `trusted` keys. */
-    private readonly psk: Uint8Array | null,
+    private psk: Uint8Array | null,
     private readonly trusted: TrustedKeysService | null,
     private readonly randomBytes: (length: number) => Uint8Array,
     /** The first key seen for each id that is not the hash of a key, least recently seen first. */
@@ -60,6 +60,11 @@ export class Privacy {
   /** A peer that saw this node's key before it is registered would take the node for a stranger. */
   get mayLink(): boolean {
     return this.trusted?.has(this.key) ?? true
+  }
+
+  /** Later handshakes need this invitation. Links that are up have keys of their own. */
+  moveTo(invitation: Invitation.Invitation): void {
+    this.psk = Invitation.keysOf(invitation).links
   }
 
   handshake(role: Role): NoiseHandshake {

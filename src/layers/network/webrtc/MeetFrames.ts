@@ -7,12 +7,14 @@ import type { FrameQuota } from "../../../protocol/Routes.ts"
 import type { MeetingFrames, MeetingListener } from "../../../services/network/Meeting.ts"
 import type { OutsideListener } from "../../../services/tab/Pairing.ts"
 
-interface Owner {
+export interface Owner {
   readonly endpoint: string
   readonly token: string
   readonly listeners: Iterable<MeetingListener>
   readonly pair: () => OutsideListener | null
   readonly control: (command: MeetingCommand) => void
+  /** Called for each frame from a peer. */
+  readonly heard: (from: string) => void
   readonly nowMs: () => number
   readonly warn: (message: string) => void
 }
@@ -59,12 +61,12 @@ export class MeetFrames implements MeetingFrames {
   }
 
   receive(url: string, bytes: Uint8Array): void {
-    const { control, endpoint, listeners, nowMs, pair, token, warn } = this.owner
+    const { control, endpoint, heard, listeners, nowMs, pair, token, warn } = this.owner
     const message = readFromServer(bytes)
     if (message === null) return
     if (message[0] === "frame") {
       for (const listener of listeners) listener.frame?.(message[1], url, message[2])
-      return
+      return heard(message[1])
     }
     if (message[0] === "granted") return pair()?.freed(message[1])
     if (message[0] === "witness") {

@@ -11,6 +11,7 @@ import { keysOf } from "../../../protocol/Invitation.ts"
 import { type MeetingBody, MeshEnvelope } from "../../../protocol/Meeting.ts"
 import { bodyReader } from "../../../protocol/Reading.ts"
 import { membersMax } from "../../../protocol/Reign.ts"
+import { InvitationChanges } from "../../../services/network/InvitationChanges.ts"
 import { Meeting, type MeetingListener, type MeetingService } from "../../../services/network/Meeting.ts"
 import { SecureRandom } from "../../../services/network/SecureRandom.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
@@ -19,8 +20,8 @@ import { runner } from "../../../services/node/Supervisor.ts"
 import { LinkError } from "../../../services/PeerLinks.ts"
 import { Pairing } from "../../../services/tab/Pairing.ts"
 import * as Endpoints from "./Endpoints.ts"
-import { MeetFrames } from "./MeetFrames.ts"
 import * as MeetingCipher from "./MeetingCipher.ts"
+import { MeetingTopic } from "./MeetingTopic.ts"
 
 /** The rate limit on the lines about one relay's failures, and separately on its notices. */
 const lines = { perSecond: 1 / 600, burst: 5 }
@@ -83,7 +84,7 @@ const handlingOf = (to: string | null, body: MeetingBody): Pick<Publish, "purpos
 /** Floods sealed messages over the node's open connections, and delivers each message once. */
 const meshOf = (
   endpoint: string,
-  cipher: ReturnType<typeof MeetingCipher.make>,
+  open: ReturnType<typeof MeetingCipher.make>["open"],
   listeners: ReadonlySet<MeetingListener>,
   lightClients: () => ReadonlyArray<string>
 ) => {
@@ -114,7 +115,7 @@ const meshOf = (
 
   /** `covered` is null for a message from a meeting server. */
   const receive = (sealed: Uint8Array, covered: ReadonlyArray<string> | null): void => {
-    const message = cipher.open(sealed)
+    const message = open(sealed)
     if (message === null || message.from === endpoint) return
     const { body, from, to } = message
     const { delivered, forwarded } = senders.get(from)
@@ -148,15 +149,15 @@ export const make = Effect.fnUntraced(function*(driver: MeetingDriver) {
       detail: "WebRTC needs a private cluster. Give the node an invitation."
     })
   }
-  const { signalling, topic } = keysOf(invitation)
+  const keys = keysOf(invitation)
   const randomBytes = yield* SecureRandom
   const run = yield* runner("meeting")
-  const cipher = MeetingCipher.make(signalling, randomBytes)
+  let cipher = MeetingCipher.make(keys.signalling, randomBytes)
   const endpoint = Endpoints.random(randomBytes)
   const listeners = new Set<MeetingListener>()
   const { addNeighbour, endpoints, isNeighbour, receive, spread } = meshOf(
     endpoint,
-    cipher,
+    (sealed) => cipher.open(sealed),
     listeners,
     () => service.presence.lightClients()
   )
@@ -165,15 +166,6 @@ export const make = Effect.fnUntraced(function*(driver: MeetingDriver) {
   const warn = (message: string): void => void run(Effect.logWarning(message))
   const warnings = new MeetingWarnings(warn, () => Monotonic.nowMs(clock))
   const pairing = yield* Pairing
-  const frames: MeetFrames = new MeetFrames({
-    pair: () => pairing?.listener ?? null,
-    endpoint,
-    token: Encoding.encodeHex(randomBytes(16)),
-    listeners,
-    control: (command) => control(command),
-    nowMs: () => clock.unsafeCurrentTimeMillis(),
-    warn
-  })
   let ice: IceStatus | null = null
   let number = 0
   let lastWords = new Uint8Array(0)
@@ -182,7 +174,6 @@ export const make = Effect.fnUntraced(function*(driver: MeetingDriver) {
     const { state, url } = status
     const before = relays.get(url)
     relays.set(url, status)
-    if (state !== "connected") frames.disconnected(url)
     warnings.relay(status, before)
     for (const listener of listeners) listener.relay?.(status, state === "connected" && before?.state !== "connected")
   }
@@ -191,8 +182,6 @@ export const make = Effect.fnUntraced(function*(driver: MeetingDriver) {
     switch (event._tag) {
       case "message":
         return receive(event.bytes, null)
-      case "frame":
-        return frames.receive(event.url, event.bytes)
       case "relay":
         return onRelay(event.status)
       case "notice":
@@ -203,10 +192,31 @@ export const make = Effect.fnUntraced(function*(driver: MeetingDriver) {
     }
   }
 
-  const control = yield* Effect.acquireRelease(
-    Effect.sync(() => driver(topic, onEvent)),
-    (control) => Effect.sync(() => control({ _tag: "close" }))
+  const topic = yield* Effect.acquireRelease(
+    Effect.sync(() =>
+      new MeetingTopic({
+        driver,
+        onEvent,
+        pair: () => pairing?.listener ?? null,
+        endpoint,
+        token: Encoding.encodeHex(randomBytes(16)),
+        listeners,
+        nowMs: () => clock.unsafeCurrentTimeMillis(),
+        after: (delayMs, act) => void run(Effect.delay(Effect.sync(act), delayMs)),
+        warn
+      }, keys.topic)
+    ),
+    (topic) => Effect.sync(() => topic.close())
   )
+  const invitations = yield* InvitationChanges
+  invitations.listen((next) => {
+    const keys = keysOf(next)
+    cipher = MeetingCipher.make(keys.signalling, randomBytes)
+    topic.moveTo(keys.topic)
+    for (const { state, url } of relays.values()) {
+      if (state === "connected") onRelay({ url, state: "connecting", detail: null })
+    }
+  })
 
   const service: MeetingService = {
     presence: {
@@ -223,21 +233,21 @@ export const make = Effect.fnUntraced(function*(driver: MeetingDriver) {
       const needsAll = route === "everywhere" && !Array.from(relays.values()).some(({ state }) => state === "connected")
       if (route === "mesh" && to !== null && isNeighbour(to)) spread(sealed, to, [], endpoints())
       else spread(sealed, to, [], needsAll ? [] : undefined)
-      if (route === "everywhere") control({ _tag: "publish", bytes: sealed, url, ...handlingOf(to, body) })
+      if (route === "everywhere") topic.control({ _tag: "publish", bytes: sealed, url, ...handlingOf(to, body) })
     },
     listen: (listener) => void listeners.add(listener),
     addNeighbour,
     isNeighbour,
     relays: () => Array.from(relays.values()),
-    frames,
-    check: () => control({ _tag: "check" }),
+    frames: topic,
+    check: () => topic.control({ _tag: "check" }),
     ice: () => ice,
     lastWords: { own: () => lastWords, heard: (words) => pairing?.listener?.freed(Encoding.encodeHex(words)) }
   }
   if (pairing !== null) {
     pairing.outside = {
-      witnesses: () => [...frames.witnesses.values()],
-      tell: (request) => frames.tellWitness(request),
+      witnesses: () => topic.witnesses(),
+      tell: (request) => topic.tellWitness(request),
       will: (id) => {
         lastWords = hexToBytes(id ?? "")
         for (const listener of listeners) listener.lastWords?.()

@@ -1,5 +1,5 @@
 /** A node without any of a tab's layers, which joins a classroom as `hostless serve` would. */
-import { Effect, Layer } from "effect"
+import { Context, Effect, Layer } from "effect"
 import * as Link from "../../../../src/browser/client/tab/Link.ts"
 import { idOfKey } from "../../../../src/core/network/noise/KeyedId.ts"
 import { keyPairOf } from "../../../../src/core/network/noise/KeyPair.ts"
@@ -7,6 +7,7 @@ import { tabSettings } from "../../../../src/core/tab/Settings.ts"
 import * as EngineBully from "../../../../src/layers/engine/EngineBully.ts"
 import * as WebRtcWorker from "../../../../src/layers/network/webrtc/WebRtcWorker.ts"
 import { CurrentGame } from "../../../../src/services/host/CurrentGame.ts"
+import { ClusterMembers } from "../../../../src/services/network/ClusterMembers.ts"
 import { NodeIdentity } from "../../../../src/services/network/NodeIdentity.ts"
 import { ClusterConfig } from "../../../../src/services/node/ClusterConfig.ts"
 import type { PeerLinks } from "../../../../src/services/PeerLinks.ts"
@@ -18,7 +19,7 @@ type Runner = <A, E>(
   effect: Effect.Effect<A, E, Layer.Layer.Success<typeof EngineBully.layer> | PeerLinks>
 ) => Promise<A>
 
-/** Resolves to a function that runs effects in the process. */
+/** Resolves to a function that runs effects in the process. It stops once it is removed or locked out. */
 export const startProcess = ({ game, internet, link, world }: Classroom): Promise<Runner> => {
   const keyPair = keyPairOf(new Uint8Array(32).fill(7))
   const identity = { keyPair, peerId: idOfKey(keyPair.publicKey), name: "process", incarnation: 1 }
@@ -37,7 +38,7 @@ export const startProcess = ({ game, internet, link, world }: Classroom): Promis
   return new Promise((resolve, reject) =>
     run(Effect.scoped(Effect.flatMap(Layer.build(node), (context) => {
       resolve((effect) => run(Effect.provide(effect, context)))
-      return Effect.never
+      return Effect.ignore(Context.get(context, ClusterMembers).excluded)
     }))).catch(reject)
   )
 }

@@ -2,52 +2,17 @@
 import { Effect } from "effect"
 import assert from "node:assert/strict"
 import { describe, it } from "vitest"
-import type { ConnectedRoom } from "../../../../src/browser/client/ConnectedRoom.ts"
 import { getRecording, listRecordings } from "../../../../src/browser/client/index.ts"
 import { type Context, type Draft, move } from "../../../../src/entries/games.ts"
 import { ClusterMembers } from "../../../../src/services/network/ClusterMembers.ts"
 import { testRoom } from "../../../../src/tools/testkit/index.ts"
 import { slow } from "../../../setup/slow.ts"
 import { soaked } from "../../../setup/soak.ts"
-import { type Classroom, inClassroom, type Ledger, ledgerGame, ledgerWith, Note, write } from "./Classroom.ts"
+import { inClassroom, type Ledger, ledgerGame, ledgerWith, Note, write } from "./Classroom.ts"
+import { allList, done, gather, isRefused, names, nodeOf, order, type Pupil, remove } from "./moderation.ts"
 import { startProcess } from "./Process.ts"
 
-type Pupil = Classroom["pupils"][number]
-
-/** What the invitation dialog works with. */
-const nodeOf = ({ room }: Pupil) => (room as unknown as ConnectedRoom)["opening"].tab!.node
-const order = (by: Pupil, path: string, body = "") => nodeOf(by).order({ path, body })
-const done = { isDone: true, text: "null" }
-const remove = async (by: Pupil, { name }: Pupil) => {
-  const { id } = nodeOf(by).party.people.find((one) => one.name === name)!
-  assert.deepEqual(await order(by, "api/party/remove", id), done)
-}
-const names = (all: ReadonlyArray<{ readonly name: string | null }>) => all.map(({ name }) => name).join()
-
 const recorded = async ({ room }: Pupil) => testRoom(ledgerGame, { recording: await getRecording(room!) }).view
-
-const allList = (c: Classroom, moderator: Pupil) =>
-  c.until(`all list the party, and ${moderator.name} as its moderator`, () =>
-    c.awake.every((pupil) => {
-      const { people } = nodeOf(pupil).party
-      return names(people.filter(({ isOnline }) => isOnline)) === names(c.awake)
-        && names(people.filter(({ isModerator }) => isModerator)) === moderator.name
-    }), 45_000)
-
-const isRefused = async (c: Classroom, pupil: Pupil) => {
-  await c.until(`${pupil.name} is refused`, () => pupil.status?.stage === "refused")
-  pupil.close()
-}
-
-/** A party whose founder has become a light client. */
-const gather = async (c: Classroom, count: number, replicas = 3) => {
-  const ada = (await c.join(count))[0]!
-  ada.hide()
-  await c.until("the founder is a light client", () => ada.role === "light", 60_000)
-  await c.settle(replicas)
-  await allList(c, ada)
-  return ada
-}
 
 describe("a party with light clients", () => {
   slow(it)(
@@ -249,22 +214,3 @@ describe("a party with light clients", () => {
     })
   })
 })
-
-it.each([2, 3, 5])(
-  "a move to a new link pauses the play of %i tabs only briefly",
-  (count) =>
-    inClassroom({ isMeet: true }, async (c) => {
-      const [ada] = await c.join(count) as [Pupil]
-      await c.world.sleep(3_000)
-      const [moving, beganMs] = [nodeOf(ada).move(), c.world.nowMs]
-      let longestMs = 0
-      while (c.world.nowMs < beganMs + 12_000) {
-        const sentAtMs = c.world.nowMs
-        await c.act()
-        longestMs = Math.max(longestMs, c.world.nowMs - sentAtMs)
-      }
-      assert.equal((await moving).text, "[]")
-      await c.check()
-      assert(longestMs < 2_500, `Play paused for ${longestMs} ms.`)
-    })
-)

@@ -409,7 +409,6 @@ export class Call {
     this.ask("emit", { _tag: "emit", effect: copyOf(effect) })
   }
 
-  /** A winner who has left still counts. */
   end(ending: Ending = {}): void {
     const { data, scores = null, winner, winners } = optionsOf("end", ending, [
       "winner",
@@ -421,10 +420,10 @@ export class Call {
       throw new TypeError("ctx.end takes winner or winners, but not both.")
     }
     const named = winners !== undefined
-      ? seatsOf("ctx.end: each winner", winners)
+      ? this.winnersOf("ctx.end: each winner", winners)
       : winner === undefined
       ? null
-      : seatsOf("ctx.end: the winner", winner === null ? [] : [winner])
+      : this.winnersOf("ctx.end: the winner", winner === null ? [] : [winner])
     const checked = data === undefined ? null : check("result's data", data, undefined)
     if (typeof checked === "string") throw new TypeError(`ctx.end: ${checked}`)
     if ((!this.isInMatch("end") && this.occasion.kind !== "migration") || this.result !== null) return
@@ -435,6 +434,17 @@ export class Call {
       ...checked && { data: checked.value },
       scores: scores && { ...scores }
     }
+  }
+
+  /** A winner who has left still counts. A predicting client does not know who has left, and leaves the check to the host. */
+  private winnersOf(what: string, given: unknown): ReadonlyArray<SeatId> {
+    const seats = seatsOf(what, given)
+    const { room } = this
+    // A log of 0.6.0 may name any seat, and must still apply.
+    if (room === undefined || !this.isDated) return seats
+    const stranger = seats.find((seat) => seat >= room.nextSeat && !room.seats.some((one) => one.seat === seat))
+    if (stranger === undefined) return seats
+    throw new RangeError(`${what} must be a player, but nobody has ever had the seat ${stranger}.`)
   }
 
   /** In a log without a date, anything but a seat's number fails. */

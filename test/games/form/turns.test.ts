@@ -135,10 +135,29 @@ describe("turns", () => {
     [(ctx) => ctx.turn(1, { ms: -1 }), /up to a year/],
     [(ctx) => ctx.turn(1, { shown: false }), /requires privateView/],
     [(ctx) => ctx.end({ winner: 1, winners: [1] }), /not both/],
+    [(ctx) => ctx.end({ winner: 4 }), /ctx.end: the winner must be a player, but nobody has ever had the seat 4/],
+    [
+      (ctx) => ctx.end({ winners: [1, 9] }),
+      /ctx.end: each winner must be a player, but nobody has ever had the seat 9/
+    ],
     [(ctx) => ctx.end({ data: new Map() }), /not plain data/],
     [(ctx) => ctx.end({ data: "x".repeat(2_000) }), /the limit is 1024/],
     [(ctx) => ctx.announce("hi", { to: [1, undefined] }), /each recipient must be the number of a seat/]
   ])("name a mistake in a call: %s", (rule, message) => assert.throws(() => scripted().run(rule), message))
+
+  it("accept a winner who has left", () => {
+    const { room, run } = scripted()
+    room.leave(3)
+    run((ctx) => ctx.end({ winner: 3 }))
+    assert.deepEqual(room.result, { winner: 3 })
+  })
+
+  it("accept any winner in a log without a date, as 0.6.0 did", () => {
+    const { room, run } = scripted()
+    room["room"] = { ...room["room"], dated: undefined }
+    run((ctx) => ctx.end({ winner: 4 }))
+    assert.deepEqual(room.result, { winner: 4 })
+  })
 
   it.each([
     [{ turns: 30_000 }, /turns must be true, or an object/],

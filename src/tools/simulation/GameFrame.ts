@@ -18,3 +18,10 @@ export const gameFrameOf = (stack: string): string | null => {
   const frames = stack.match(/^ *at .*:\d+:\d+.*/gm) ?? []
   return (frames.find((frame) => !isLibrary(frame)) ?? frames[0])?.trim() ?? null
 }
+
+/** The message, followed by the game's line if the stack has one. */
+export const withGameFrame = (message: string, stack: string): string => {
+  const frame = gameFrameOf(stack)
+  if (frame === null) return message
+  return /(?:[?!…]|\.\.)$/.test(message) ? `${message} Thrown ${frame}` : `${message.replace(/\.$/, "")}, ${frame}`
+}

@@ -66,7 +66,10 @@ describe("hostless simulate", () => {
     // It saves the failure's recording in the current directory.
     const args = [program, "simulate", file, "--seeds", "1"]
     const { stderr, stdout } = spawnSync(node, args, { cwd: dirname(file), encoding: "utf8" })
-    assert.match(stdout + stderr, /moves\.report threw RangeError: ctx\.player.*game\.mjs:3:/)
+    assert.match(
+      stdout + stderr,
+      /moves\.report threw RangeError: ctx\.player: nobody has the seat 99, at .*game\.mjs:3:/
+    )
   })
 
   const wrong: ReadonlyArray<readonly [ReadonlyArray<string>, RegExp]> = [

@@ -11,7 +11,7 @@ import * as RuleTimeouts from "../../../layers/node/RuleTimeouts.ts"
 import { mainRoom } from "../../../protocol/Ids.ts"
 import type { RecordedFailure } from "../../../protocol/Recording.ts"
 import { recordingExtension, writeRecording } from "../../../protocol/RecordingFile.ts"
-import { gameFrameOf } from "../../../tools/simulation/GameFrame.ts"
+import { withGameFrame } from "../../../tools/simulation/GameFrame.ts"
 import { findDeadEnd } from "../../../tools/simulation/moves/DeadEnds.ts"
 import { isIdle, type Move } from "../../../tools/simulation/moves/Move.ts"
 import { type Finding, Referee } from "../../../tools/simulation/moves/Referee.ts"
@@ -100,13 +100,12 @@ const reported = (
   const { game } = referee
   const finding = shrunk(referee, first)
   const failure = recordedFailure({ ...finding ?? first, result: resultOf(finding ?? first) })
-  const detail = failure.rule === "invariant" ? `invariant failed: ${failure.message.replace(/^Error: /, "")}` : [
-    `${failure.rule} threw ${failure.message}`,
-    gameFrameOf(failure.stack) ?? []
-  ].flat().join(", ")
+  const detail = failure.rule === "invariant" ?
+    `invariant failed: ${failure.message.replace(/^Error: /, "")}`
+    : withGameFrame(`${failure.rule} threw ${failure.message}`, failure.stack)
   if (finding === null) {
     // The simulation of the cluster names the rule that is not pure.
-    note(`seed ${seed}: ${detail}, but the same moves do not fail again, so a rule is not pure`)
+    note(`seed ${seed}: a rule is not pure, because the same moves do not fail again: ${detail}`)
     return null
   }
   const { events, state } = finding

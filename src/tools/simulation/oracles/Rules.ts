@@ -15,7 +15,7 @@ import type { AnyGame } from "../../../games/Game.ts"
 import * as Mutations from "../../../games/Mutations.ts"
 import { againstLimit, contentCheck, sizeOf, snapshotBytesMax } from "../../../games/StateProblems.ts"
 import { freezing } from "../../../games/twin/TwinChecks.ts"
-import { gameFrameOf } from "../GameFrame.ts"
+import { withGameFrame } from "../GameFrame.ts"
 import { Substitutes } from "../Substitutes.ts"
 
 /** A prime, so that the sweeps fall on every kind of call. */
@@ -121,7 +121,7 @@ const later = (run: () => unknown): unknown => {
 
 const summaryOf = (thrown: unknown): string =>
   thrown instanceof Error
-    ? [String(thrown).split("\n")[0], gameFrameOf(thrown.stack ?? "") ?? []].flat().join(", ")
+    ? withGameFrame(String(thrown).split("\n")[0]!, thrown.stack ?? "")
     : String(thrown)
 
 /** From this size on, only the changes of a game's states are checked. */

@@ -9,6 +9,10 @@ describe.skipIf(findChromium() === null)("a move to a new link (skipped without 
   test("keeps the Workers and the host, loses nothing, and outlasts that host", async () => {
     const { link, open, players } = await gather(3)
     const { epoch } = latest(players[0]!)
+    const longestGap = (sinceMs: number): number => Math.max(...players.map((one) => longestGapMs(one, sinceMs)))
+    const quietFromMs = Date.now()
+    await playing(players)
+    figure("the longest gap between views before a move", longestGap(quietFromMs))
     const beganMs = Date.now()
     const events: Array<string> = []
     for (const { tab: { page } } of players) {
@@ -19,7 +23,7 @@ describe.skipIf(findChromium() === null)("a move to a new link (skipped without 
     assert.deepEqual(answer, { isDone: true, text: "[]" })
     await until("all to move", () => players.every((one) => one.tab.page.url() !== link))
     await playing(players)
-    figure("the pause during a move", Math.max(...players.map((one) => longestGapMs(one, beganMs))))
+    figure("the longest gap between views during a move", longestGap(beganMs))
     assert.deepEqual(events, [])
     assert.deepEqual(players.map((one) => latest(one).epoch), [epoch, epoch, epoch])
 

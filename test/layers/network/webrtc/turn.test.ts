@@ -68,6 +68,25 @@ it("waits for credentials, retries a failure, and renews them before they expire
   )
 })
 
+it("keeps renewing credentials for a node that has joined a new topic before it leaves the old one", async () => {
+  vi.useFakeTimers()
+  let asked = 0
+  vi.stubGlobal("fetch", async () => Response.json({ iceServers: [{ ...server, username: `u${++asked}` }], ttl: 60 }))
+  const ice = IceServers.make(
+    { relays: [], turnCredentials: "https://site.example/turn" },
+    undefined,
+    () => () => () => {}
+  )
+  const old = ice.meeting("old", () => {})
+  const next = ice.meeting("new", () => {})
+  old({ _tag: "close" })
+  await vi.advanceTimersByTimeAsync(1_000)
+  const before = asked
+  await vi.advanceTimersByTimeAsync(60_000)
+  next({ _tag: "close" })
+  assert.equal(asked, before + 2)
+})
+
 it("in relay-only mode, shows the peer only the TURN server, and probes nothing else", () => {
   const commands: Array<RtcCommand> = []
   const events: Array<RtcEvent> = []

@@ -185,6 +185,21 @@ describe("a move to a new link", () => {
       await c.check()
     }))
 
+  it("locks out a linked tab whose page stays on the old link", () =>
+    inClassroom({ replicas: 2 }, async (c) => {
+      const [ada, bo] = await c.join(3) as [Pupil, Pupil]
+      await allList(c, ada)
+      const run = nodeOf(bo)["run"]
+      const hear = run["hear"].bind(run)
+      run["hear"] = (message) => message._tag === "moved" ? undefined : hear(message)
+      const { behind, old } = await move(c, ada)
+      assert.equal(behind.length, 1)
+      assert.equal(bo.tab.url, old)
+      await isRefused(c, bo)
+      await c.act()
+      await c.check()
+    }))
+
   it("stops a Node process, which first hands over, so that the old link does not lead to the game through it", () =>
     inClassroom({ isMeet: true, replicas: 2 }, async (c) => {
       const [ada] = await c.join(3) as [Pupil]
@@ -206,6 +221,28 @@ describe("a move to a new link", () => {
       await assertAdmitsNobody(c, old)
       await c.check()
     }))
+
+  slow(it)(
+    "of a light moderator leaves neither a process nor a sleeping tab on the old link in the party",
+    () =>
+      inClassroom({ isMeet: true, replicas: 3 }, async (c) => {
+        const ada = await gather(c, 6)
+        await startProcess(c)
+        await c.until("all list the process", () => c.awake.every((one) => nodeOf(one).party.people.length === 7))
+        const sleeper = c.lights.at(-1)!
+        sleeper.freeze()
+        const { behind, old } = await move(c, ada)
+        assert.equal(behind.length, 2)
+        await allList(c, ada)
+        await c.act()
+        sleeper.thaw()
+        await c.world.sleep(10_000)
+        assert(sleeper.tab.url === c.link || !sleeper.isPlaying, "A tab plays on the old link.")
+        sleeper.close()
+        await assertAdmitsNobody(c, old)
+        await c.check()
+      })
+  )
 
   slow(it)(
     "takes a separate match to a link of its own",

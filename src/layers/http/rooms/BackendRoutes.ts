@@ -6,7 +6,6 @@ import * as HttpRouter from "@effect/platform/HttpRouter"
 import * as HttpServerRequest from "@effect/platform/HttpServerRequest"
 import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
 import { Effect, Option, Predicate } from "effect"
-import type { IncomingMessage } from "node:http"
 import { checkJson, fromJson, toJson } from "../../../protocol/PlainData.ts"
 import {
   argumentsOf,
@@ -30,9 +29,6 @@ export type OtherCalls = Readonly<Record<string, (request: Request) => Call<unkn
 
 /** The largest state can be several times as long in JSON as in MessagePack. */
 const bodyBytesMax = 16 * 2 ** 20
-
-/** The server closes silent connections sooner than a call may take. */
-const silentMsMax = 300_000
 
 const isOff = "The backend API is off. Start the server with GAME_BACKEND_TOKEN or --backend-token-file."
 const needsToken = "The backend token is wrong or missing. Commands take it from GAME_BACKEND_TOKEN or "
@@ -76,8 +72,6 @@ const answer = Effect.fnUntraced(function*(rooms: RoomsService, others: OtherCal
     return responseOf(invalid("body", "is larger than 16 MiB"), 413)
   }
   const body = yield* bodyOf(request)
-  const { socket } = request.source as Partial<IncomingMessage>
-  socket?.setTimeout(silentMsMax)
   return HttpServerResponse.text(toJson(yield* call(body)), { contentType: "application/json" })
 }, Effect.catchAll((error) => Effect.succeed(responseOf(error))))
 

@@ -80,6 +80,12 @@ const callBackOnClose = (_request: Http.IncomingMessage, response: Http.ServerRe
   }
 }
 
+/** A client that has sent its whole request and waits for the answer is not stuck. Each handler has a time limit of its own. */
+const waitForAnswer = (request: Http.IncomingMessage, response: Http.ServerResponse): void =>
+  void response.on("timeout", (socket: Net.Socket) => {
+    if (response.headersSent || !request.complete) socket.destroy()
+  })
+
 const releases = new WeakMap<object, () => void>()
 
 /** The connection no longer speaks HTTP, so its server need not check its timeouts. */
@@ -113,7 +119,7 @@ export const httpServer = (answer: Http.RequestListener): Http.Server => {
   const server = guarded(Http.createServer({ headersTimeout: headersMs, requestTimeout: requestMs }, answer))
   lookOnlyWhileConnected(server)
   server.timeout = stuckMs
-  server.prependListener("request", callBackOnClose)
+  server.prependListener("request", callBackOnClose).prependListener("request", waitForAnswer)
   return server.prependListener("connection", guarded).on("clientError", (_error, socket) => socket.destroy())
 }
 

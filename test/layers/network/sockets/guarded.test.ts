@@ -26,6 +26,23 @@ const heard = async (port: number, says: string): Promise<string> => {
   return text
 }
 
+describe("a guarded HTTP server", () => {
+  const stuckMs = 50
+  const serving = (answer: Parameters<typeof Guarded.httpServer>[0]) =>
+    listening(Object.assign(Guarded.httpServer(answer), { timeout: stuckMs }))
+  const post = "POST / HTTP/1.1\r\nHost: game\r\nConnection: close\r\nContent-Length: 2\r\n\r\n"
+
+  it("keeps a connection whose answer takes longer than a client may be silent", async () => {
+    const port = await serving((_, response) => void setTimeout(() => response.end("late"), 6 * stuckMs))
+    assert.match(await heard(port, `${post}hi`), /late$/)
+  })
+
+  it("closes one whose request or answer stops halfway", async () => {
+    assert.equal(await heard(await serving(() => {}), `${post}h`), "")
+    assert.match(await heard(await serving((_, response) => void response.write("half")), `${post}hi`), /half\r\n$/)
+  })
+})
+
 describe("a guarded server", () => {
   it("closes a connection whose data makes a listener throw, and serves the next", async () => {
     const port = await listening(

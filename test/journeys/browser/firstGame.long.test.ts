@@ -75,7 +75,9 @@ describe.skipIf(findChromium() === null)("the tutorial's game (skipped without C
     await entered(bo.page)
     await begin(ada.page, bo.page)
     await ada.page.close()
-    await shows(bo.page, "Player 2 wins!")
+    // Both turns run out on the new host.
+    await bo.page.getByRole("heading", { name: "Your turn" }).waitFor({ state: "hidden" })
+    await shows(bo.page, "Your turn")
     assert.deepEqual([...ada.errors, ...bo.errors], [])
   })
 

@@ -23,7 +23,7 @@ describe.skipIf(missing !== null)(`the page about the internet (needs ${missing 
     const [founder, friend] = [await addHome("port-restricted"), await addHome("symmetric")]
     const { code, codes, passed, summary } = await doctorAt(friend, [url])
     assert.deepEqual([code, passed, codes], [0, "meeting frames", "no-stun"])
-    assert.include(manual, `"${summary}"`)
+    assert.include(manual.replaceAll("\n", " "), `"${summary}"`)
 
     const first = await (await startBrowser(founder.machine))(url)
     const link = await startGame(first.page)

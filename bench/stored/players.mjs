@@ -2,7 +2,7 @@
 import { once } from "node:events"
 import { setTimeout as sleep } from "node:timers/promises"
 
-const [url, socketModule, rooms] = process.argv.slice(2)
+const [url, socketModule, boardgameModule, rooms] = process.argv.slice(2)
 const { WebSocket } = await import(socketModule)
 
 const enterFloor = async (room) => {
@@ -16,11 +16,13 @@ const enterHostless = async (room) => {
   return (await connect({ game, url, WebSocket, room, roomList: false })).moves.go
 }
 
-const enter = url.startsWith("ws:") ? enterFloor : enterHostless
+const enterBoardgame = async (room, player) => (await import(boardgameModule)).enter(url, room, player)
+
+const enter = { "ws:": enterFloor, "http:": enterHostless, "boardgame:": enterBoardgame }[new URL(url).protocol]
 const movers = []
 for (let room = 0; room < Number(rooms); room++) {
-  await enter(`room-${room}`)
-  movers.push(await enter(`room-${room}`))
+  await enter(`room-${room}`, "1")
+  movers.push(await enter(`room-${room}`, "0"))
 }
 
 const below = (limit) => Math.floor(limit * Math.random())

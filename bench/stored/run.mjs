@@ -1,5 +1,5 @@
-// Stored moves per CPU-second, including the database's, beside another built checkout and a floor. It needs Linux, and a
-// PostgreSQL on this machine that nothing else uses. The rooms are left behind in it.
+// Stored moves per CPU-second, including the database's, beside another built checkout, boardgame.io and a floor. It needs Linux,
+// `npm ci --prefix bench/hosted`, and a PostgreSQL on this machine that nothing else uses. The rooms are left behind in it.
 //   node bench/stored/run.mjs OTHER_CHECKOUT POSTGRES_URL [--pieces 4,450,4500] [--rate MOVES_PER_SECOND] [--rounds 3]
 // The servers take turns, so that a change in the machine's speed affects them alike. Without a rate, all rooms move at full speed.
 import { fork, spawn } from "node:child_process"
@@ -21,7 +21,7 @@ const { positionals: [other, url], values: given } = parseArgs({
     rounds: text("3"),
     rooms: text("100"),
     seconds: text("3"),
-    servers: text("other,postgres,embedded,floor")
+    servers: text("boardgame,other,postgres,embedded,floor")
   }
 })
 if (url === undefined) throw new Error("Name the built checkout to compare with, and the database's address.")
@@ -53,6 +53,7 @@ const serve = (checkout, storage) => (project, name, index) => [
 ]
 
 const servers = {
+  boardgame: { checkout: here, command: () => [at("../hosted/boardgameServer.mjs"), url] },
   other: { checkout: other, command: serve(other, () => ["--storage", url]) },
   postgres: { checkout: here, command: serve(here, () => ["--storage", url]) },
   embedded: { checkout: here, command: serve(here, (project) => ["--storage", "raft", "--data-dir", project]) },
@@ -67,9 +68,8 @@ const start = async (kind, index, pieces) => {
   const args = command(project, `bench_${process.pid}_${pieces}_${index}`, index)
   const server = watched(spawn(process.execPath, args, { env, stdio: ["ignore", "pipe", "inherit"] }))
   const [line] = await once(createInterface(server.stdout), "line")
-  const players = watched(
-    fork(join(project, "players.mjs"), [line.split(" ")[0], import.meta.resolve("ws"), given.rooms], { env })
-  )
+  const modules = ["ws", "../hosted/boardgamePlayers.mjs"].map((name) => import.meta.resolve(name))
+  const players = watched(fork(join(project, "players.mjs"), [line.split(" ")[0], ...modules, given.rooms], { env }))
   await once(players, "message")
   const play = async (ms, rate) => {
     players.send({ ms, rate })

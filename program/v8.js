@@ -9,8 +9,6 @@ const builtIn = [
   "dgram",
   "dns/promises",
   "http",
-  "https",
-  "readline",
   "worker_threads",
   "zlib"
 ]

@@ -9,7 +9,7 @@ import { readFileSync, rmSync, writeFileSync } from "node:fs"
 import { join, resolve } from "node:path"
 import { build } from "rolldown"
 import { licencesOf, packagesOf } from "./bundling.js"
-import { effectPatches } from "./effectPatches.js"
+import { libraryPatches } from "./libraryPatches.js"
 
 const help = `Usage: node scripts/build-program.js DIRECTORY [program] [studies]
 
@@ -79,6 +79,24 @@ const addonChunk = {
 }
 
 /**
+ * Rolldown gives a chunk a getter for each export, in case its value changes. The largest chunk has nearly two thousand, which
+ * take more memory than the constants and functions that they return. They end the chunk, so its source map still fits.
+ * @type {import("rolldown").Plugin}
+ */
+const plainExports = {
+  name: "plain-exports",
+  renderChunk: (code) => {
+    const constants = new Set(Array.from(code.matchAll(/^const ([\w$]+) =/gm), ([, name]) => name))
+    const getter =
+      /^Object\.defineProperty\(exports, .([\w$]+)., \{\s+enumerable: true,\s+get: function ?\(\) \{\s+return ([\w$]+);\s+\}\s+\}\);/gm
+    return {
+      code: code.replace(getter, (all, name, local) => constants.has(local) ? `exports.${name} = ${local};` : all),
+      map: null
+    }
+  }
+}
+
+/**
  * The modules that these ones load at once. The graph of imports would overstate them, since it leads through the packages'
  * indexes to every module that any command uses. So this builds them, and sees what remains after tree-shaking.
  * @param {ReadonlyArray<string>} entries paths in src
@@ -93,7 +111,7 @@ const loadedBy = async (...entries) => {
   }
   const { output } = await bundle(
     root,
-    { input: "\0all", plugins: [eager, effectPatches], write: false },
+    { input: "\0all", plugins: [eager, libraryPatches], write: false },
     { sourcemap: false, minify: false }
   )
   return new Set(output[0].moduleIds)
@@ -134,7 +152,7 @@ const program = async (dir) => {
         simulation: "src/programs/measure/simulate/worker.ts"
       },
       external: externals.filter((name) => name !== addon),
-      plugins: [addonChunk, effectPatches]
+      plugins: [addonChunk, libraryPatches, plainExports]
     },
     {
       format: "cjs",

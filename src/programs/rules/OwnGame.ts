@@ -109,8 +109,8 @@ export const read = async (
   const path = resolve(file)
   const compiled = await Compiled.of(path)
   Libraries.provide(path)
-  // Errors then name the lines of the source.
-  if (compiled.module !== path) process.setSourceMapsEnabled(true)
+  // Errors then name the lines of the source. A built file has no source map.
+  if (compiled.sources !== undefined) process.setSourceMapsEnabled(true)
   const module = await import(pathToFileURL(compiled.module).href + (again === 0 ? "" : `?again=${again}`))
   const game = gameOf(file, module, purpose)
   await prepare(game)

@@ -16,20 +16,29 @@ export interface AddressRates {
 const places = 1_024
 
 export class AddressRateLimiter {
-  private readonly each: ReadonlyArray<TokenBucket>
+  /** A bucket starts full, so it is created when it is first used. */
+  private readonly each = new Map<number, TokenBucket>()
   private readonly strangers: TokenBucket
 
   /** `salt` must be random, so that an attacker cannot pick an address that shares a victim's bucket. */
-  constructor({ all, burst, each }: AddressRates, private readonly salt: number, nowMs: number) {
-    this.each = Array.from({ length: places }, () => new TokenBucket(each, each * burst, nowMs))
-    this.strangers = new TokenBucket(all, all * burst, nowMs)
+  constructor(private readonly rates: AddressRates, private readonly salt: number, nowMs: number) {
+    this.strangers = new TokenBucket(rates.all, rates.all * rates.burst, nowMs)
   }
 
   passes(address: string, nowMs: number): boolean {
     // FNV-1a (Fowler, Noll, Vo).
     let hash = this.salt
     for (let i = 0; i < address.length; i++) hash = Math.imul(hash ^ address.charCodeAt(i), 0x01000193)
-    return this.each[(hash >>> 16) % places]!.take(1, nowMs)
+    return this.bucketAt((hash >>> 16) % places, nowMs).take(1, nowMs)
       && (address.startsWith("127.") || this.strangers.take(1, nowMs))
+  }
+
+  private bucketAt(place: number, nowMs: number): TokenBucket {
+    let bucket = this.each.get(place)
+    if (bucket === undefined) {
+      bucket = new TokenBucket(this.rates.each, this.rates.each * this.rates.burst, nowMs)
+      this.each.set(place, bucket)
+    }
+    return bucket
   }
 }

@@ -12,16 +12,21 @@ import * as WithheldFiles from "./WithheldFiles.ts"
 /** A page has a different tag at each depth of route, so this bounds the number of its compressed copies. */
 const compressedDepthMax = 4
 
-/** Returns a function that finds the byte at which a page's head starts. It parses each version of a page once. */
+/** How nearly every page begins. Only other pages need the HTML parser, which takes megabytes. */
+const usualStart = /^[\t\n\r ]*<!doctype html>[\t\n\r ]*<html(?: [a-z-]+="[^"]*")*>[\t\n\r ]*<head>/i
+
+/** The offset at which the content of a page's head starts. */
+export const headStartOf = async (html: string): Promise<number> =>
+  usualStart.exec(html)?.[0].length ?? (await import("./Html.ts")).headOf(html).start
+
+/** Returns a function that finds the byte at which a page's head starts. It reads each version of a page once. */
 const headFinder = (): (file: PublicFiles.File) => Promise<number> => {
   const starts = new Map<string, { readonly version: string; readonly at: number }>()
-  // A node without an app never loads the parser.
-  const parser = import("./Html.ts")
   return async (file) => {
     const known = starts.get(file.path)
     if (known?.version === file.version) return known.at
     // In Latin-1, an offset in characters is an offset in bytes.
-    const at = (await parser).headOf((await FileContents.firstChunk(file)).toString("latin1")).start
+    const at = await headStartOf((await FileContents.firstChunk(file)).toString("latin1"))
     starts.set(file.path, { version: file.version, at })
     return at
   }

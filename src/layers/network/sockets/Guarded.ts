@@ -7,9 +7,7 @@
 import * as Dgram from "node:dgram"
 import type { EventEmitter } from "node:events"
 import * as Http from "node:http"
-import * as Https from "node:https"
 import * as Net from "node:net"
-import * as Tls from "node:tls"
 import { report } from "./HandlerErrors.ts"
 
 interface Closable {
@@ -44,9 +42,14 @@ export const adopt = (socket: Net.Socket): void => void guarded(socket)
 
 export const connect = (options: Net.NetConnectOpts): Net.Socket => guarded(Net.connect(options))
 
-/** Checks the certificate against `host`. */
+/** Checks the certificate against `host`. TLS loads on demand, because it takes megabytes and most nodes never use it. */
 export const connectTls = (options: Net.TcpNetConnectOpts & { readonly host: string }): Net.Socket =>
-  guarded(Tls.connect({ ...options, ...Net.isIP(options.host) === 0 && { servername: options.host } }))
+  guarded(
+    process.getBuiltinModule("node:tls").connect({
+      ...options,
+      ...Net.isIP(options.host) === 0 && { servername: options.host }
+    })
+  )
 
 /**
  * Request timeouts in milliseconds, to the end of the headers and to the end of the body. They start at the connection
@@ -128,6 +131,10 @@ export const httpRequest = (url: string, options: Http.RequestOptions): Http.Cli
 
 /** The scheme of somebody else's server, or null if it is not a server of `node:http` or `node:https`. */
 export const schemeOf = (server: unknown): "http" | "https" | null =>
-  server instanceof Https.Server ? "https" : server instanceof Http.Server ? "http" : null
+  server instanceof process.getBuiltinModule("node:https").Server
+    ? "https"
+    : server instanceof Http.Server
+    ? "http"
+    : null
 
 export const datagramSocket = (options: Dgram.SocketOptions): Dgram.Socket => guarded(Dgram.createSocket(options))

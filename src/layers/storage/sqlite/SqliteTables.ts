@@ -2,7 +2,6 @@
  * The tables of the embedded storage. A row's id is its room's id followed by its position in the room, so a room's rows
  * lie together, and a move writes one page and no index. Only `search` reads the rows of many rooms.
  */
-import { createHash } from "node:crypto"
 import { crc32 } from "node:zlib"
 import type * as JournalRules from "../../../core/cluster/JournalRules.ts"
 import type { Epoch, RoomId, Seq } from "../../../protocol/Ids.ts"
@@ -70,7 +69,9 @@ const findGroups = `
   select name from found where name <> ''`
 
 /** An index keeps stale copies of its entries, so it must not hold an account's id. */
-const digestOf = (accountId: string): Uint8Array => createHash("sha256").update(accountId).digest().subarray(0, 16)
+const digestOf = (accountId: string): Uint8Array =>
+  // The thread loads the module on demand, because a server without accounts has no use for it.
+  process.getBuiltinModule("node:crypto").createHash("sha256").update(accountId).digest().subarray(0, 16)
 
 const sumOf = ({ bytes, epoch, seq }: Pick<JournalRow, "bytes" | "epoch" | "seq">): number =>
   (crc32(bytes) ^ epoch ^ seq) | 0

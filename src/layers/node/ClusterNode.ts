@@ -311,11 +311,11 @@ const warnIfAlone = ({ peers }: GatewayOptions) =>
 /** A gateway is exposed to players and trusts its links, so it only dials out and accepts no incoming links. */
 const dialling = ({ address, peers }: GatewayOptions) => linksOf({ address, port: 0 }, peers, true)
 
-/** A gateway that also serves thin clients over UDP and answers their broadcast searches. */
-export const serverGatewayLayer = (
-  options: GatewayOptions & Pick<LanNode.ServerOptions, "clientPort" | "discoveryPort">
-) =>
-  Layer.scopedDiscard(
+type ServerGatewayOptions = GatewayOptions & Pick<LanNode.ServerOptions, "clientPort" | "discoveryPort">
+
+/** The players of an app come through its page, so its server stays off the LAN unless it is given a port for thin clients. */
+const announcing = (options: ServerGatewayOptions) =>
+  options.app !== undefined && options.clientPort === undefined ? Layer.empty : Layer.scopedDiscard(
     Effect.flatMap(Effect.all([Discovery, PeerLinks]), ([{ announce }, { place }]) => announce(place))
   ).pipe(
     Layer.provide(
@@ -323,7 +323,12 @@ export const serverGatewayLayer = (
         DiscoveryUdp.layer({ address: options.address, port: options.discoveryPort }),
         CurrentGame.layer(options.game)
       )
-    ),
+    )
+  )
+
+/** A gateway that also serves thin clients over UDP and answers their broadcast searches. */
+export const serverGatewayLayer = (options: ServerGatewayOptions) =>
+  announcing(options).pipe(
     Layer.provideMerge(ClientGatewayUdp.layer),
     Layer.provideMerge(gatewayLayer(options)),
     Layer.provide(ClientGatewayUdp.endpointLayer({ address: options.address, port: options.clientPort })),

@@ -1,9 +1,8 @@
 /**
  * Discovery by UDP broadcast.
  *
- * One socket receives broadcasts. It listens on the discovery port on all interfaces, and shares that port with other
- * nodes on this machine. A second socket, on this node's address and a free port, sends announcements and receives the
- * replies.
+ * A node receives broadcasts on the discovery port, which it shares with other nodes on this machine. Another socket, on
+ * this node's address and a free port, sends announcements and receives the replies.
  */
 import { Deferred, Effect, Layer, Schedule } from "effect"
 import type { RemoteInfo, Socket } from "node:dgram"
@@ -49,17 +48,31 @@ const discoveryError = (address: string, port: number, at: string, error: NodeJS
 
 type Receive = (datagram: Uint8Array, from: RemoteInfo) => void
 
+/**
+ * A socket that is bound to a node's address gets no broadcasts. Linux lets a second one bind to that network's broadcast
+ * address. Elsewhere, and on a network that has none, it takes the wildcard.
+ */
+const openListeners = (address: string, port: number) => {
+  const at = (one: string) => UdpSocket.open({ address: one, port, shared: true })
+  const everywhere = Effect.all([at(Networks.everywhere)])
+  if (address === Networks.everywhere || process.platform !== "linux") return everywhere
+  const broadcasts = Networks.networksOf(address).map(Networks.broadcastOf)
+  return Effect.forEach(new Set([...broadcasts, address]), at).pipe(
+    Effect.catchIf(({ code }) => code === "EADDRNOTAVAIL", () => everywhere)
+  )
+}
+
 const openSockets = Effect.fnUntraced(function*(address: string, port: number, receive: Receive) {
   const broken = yield* Deferred.make<string>()
   const fail = (error: Error): void => Deferred.unsafeDone(broken, Effect.succeed(error.message))
   const opened = (socket: Socket): Socket => socket.on("message", receive).on("error", fail)
-  const listener = yield* UdpSocket.open({ address: "0.0.0.0", port, shared: true }).pipe(
-    Effect.mapError((error) => discoveryError(address, port, `0.0.0.0:${port}`, error))
+  const listeners = yield* openListeners(address, port).pipe(
+    Effect.mapError((error) => discoveryError(address, port, `port ${port}`, error))
   )
   const speaker = yield* UdpSocket.open({ address, port: 0, broadcast: true }).pipe(
     Effect.mapError((error) => discoveryError(address, port, address, error))
   )
-  opened(listener)
+  for (const listener of listeners) opened(listener)
   return { speaker: opened(speaker), broken }
 })
 
@@ -89,7 +102,7 @@ const make = Effect.fnUntraced(function*(options: Options) {
     core.moved()
   })
 
-  // If either socket fails, both are closed and reopened.
+  // If a socket fails, all are closed and reopened.
   const opened = yield* Deferred.make<void, DiscoveryError>()
   const turn = Effect.scoped(Effect.gen(function*() {
     const turn = yield* openSockets(address, port, (datagram, from) => core.receive(datagram, from, from.address))

@@ -244,7 +244,8 @@ describe("discovery by broadcast", () => {
       yield* hears(a!.discovery, 2)
       for (let round = 0; round < 2; round++) {
         const broken = udpSockets().filter((socket) => socket.address().address.startsWith("127.0.2."))
-        assert.lengthOf(broken, 2)
+        // On Linux, each node also listens at its own address.
+        assert.lengthOf(broken, process.platform === "linux" ? 4 : 2)
         for (const socket of broken) socket.emit("error", new Error("network is down"))
         const news = (node: typeof a, n: number) =>
           node!.discovery.announcements.pipe(

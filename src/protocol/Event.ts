@@ -25,7 +25,7 @@ import {
 } from "./Ids.ts"
 import { LineageEntry } from "./Lineage.ts"
 import { Act, Match, RoomOptions } from "./Match.ts"
-import { bannedMax, Measure, Moderation } from "./Moderation.ts"
+import { bannedMax, BarredEarlier, Measure, Moderation } from "./Moderation.ts"
 import { optional } from "./Optional.ts"
 import { MatchResult, Outbox, salt, Settlement } from "./Outbox.ts"
 import { Pause, Placement } from "./Placement.ts"
@@ -411,6 +411,7 @@ export const RoomSnapshot = Schema.Struct({
   barredAliases: optional(Moderation.fields.barred),
   /** Who may neither play nor watch: the hash of an account's token, or of a client's `sender`. Oldest first. */
   banned: optional(Schema.Array(TokenHash).pipe(Schema.maxItems(bannedMax))),
+  barredEarlier: optional(BarredEarlier),
   /** Set if the game has actions. A sender has at most one receipt. Their events ascend, and none is beyond `seq`. */
   receipts: optional(Receipts),
   /** Set if the room's effects are delivered. */

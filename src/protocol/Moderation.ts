@@ -5,10 +5,13 @@
 import { Schema } from "effect"
 import { Profile, SeatId, Seq, TokenHash } from "./Ids.ts"
 
-/** The maximum number of banned players per room. Beyond it, the oldest ban is lifted. */
+/** The number of removed players that a room's state hash covers. Stored hashes depend on it. Older ones become `BarredEarlier`. */
 export const barredMax = 64
 /** The same for those who may not even watch. */
 export const bannedMax = 1_024
+/** Beyond it, the oldest is forgotten. A snapshot has a size limit, and these take up to 70 KB of it. */
+export const barredEarlierMax = 4_096
+export const barredEarlierDigits = 16
 /** Equal to the maximum number of seats in a room. */
 const mutedMax = 256
 
@@ -40,6 +43,11 @@ export const Told = Schema.Struct({
   name: Schema.NullOr(Profile.fields.name)
 })
 export type Told = typeof Told.Type
+
+/** The first digits of the hashes that a room's other lists of bans have dropped, oldest first. They still get no seat. */
+export const BarredEarlier = Schema.Array(Schema.String.pipe(Schema.length(barredEarlierDigits))).pipe(
+  Schema.maxItems(barredEarlierMax)
+)
 
 export const Moderation = Schema.Struct({
   /** The hash of the moderator's secret. */

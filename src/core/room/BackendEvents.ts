@@ -111,7 +111,7 @@ export const imported = (rules: AnyRules, empty: RoomState, bytes: Uint8Array): 
   const stored = readSnapshot(bytes)
   if (stored === null) throw new TypeError("The imported room cannot be decoded.")
   const { backend, banned, barredAliases, clock, former, game, match, moderation, nextSeat, options, outbox } = stored
-  const { isParty, lineup, receipts, restarts, secret, start, suspended, time } = stored
+  const { barredEarlier, isParty, lineup, receipts, restarts, secret, start, suspended, time } = stored
   const { seq } = empty
   const state: RoomState = {
     ...empty,
@@ -131,6 +131,7 @@ export const imported = (rules: AnyRules, empty: RoomState, bytes: Uint8Array): 
     ...(backend && { backend }),
     ...(banned && { banned }),
     ...(barredAliases && { barredAliases }),
+    ...(barredEarlier && { barredEarlier }),
     ...(former && { former }),
     ...(isParty && { isParty }),
     ...(lineup && { lineup }),

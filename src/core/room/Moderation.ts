@@ -3,6 +3,7 @@ import type { EventOf, RoomSnapshot as RoomState, SeatRecord } from "../../proto
 import type { SeatId, Seq, TokenHash } from "../../protocol/Ids.ts"
 import type { SeatRefusal } from "../../protocol/Input.ts"
 import { barredMax, type Measure, type Moderation, type ModerationView } from "../../protocol/Moderation.ts"
+import { wasBarredEarlier, withBarredEarlier } from "./Bans.ts"
 import { phaseOf } from "./Phase.ts"
 
 /** The moderator of a room that has none. No secret has this hash. */
@@ -62,32 +63,38 @@ export const after = (moderation: Moderation, state: RoomState, measure: Measure
       return { ...moderation, last, muted: measure.on ? [...others, measure.seat].sort((a, b) => a - b) : others }
     }
     case "remove":
-      return {
-        ...moderation,
-        muted: muted.filter((seat) => seat !== measure.seat),
-        last,
-        barred: record === undefined ? moderation.barred : [...moderation.barred, record.tokenHash].slice(-barredMax)
-      }
+      return { ...moderation, last, muted: muted.filter((seat) => seat !== measure.seat) }
     case "rename":
     case "close":
       return { ...moderation, muted, last }
   }
 }
 
-/** A ban covers every name under which the player has held the seat. */
-export const barringAliases = (state: RoomState, seat: SeatId): Pick<RoomState, "barredAliases"> => {
-  const aliases = seatOf(state, seat)?.aliases
-  return aliases === undefined ? {} : { barredAliases: [...state.barredAliases ?? [], ...aliases].slice(-barredMax) }
+/** Bars the seat's player, under every name with which they have held it. */
+export const barring = <State extends RoomState & { readonly moderation: Moderation }>(
+  state: State,
+  { aliases, tokenHash }: SeatRecord
+): State => {
+  const barred = [...state.moderation.barred, tokenHash]
+  const barredAliases = [...state.barredAliases ?? [], ...aliases ?? []]
+  const next = {
+    ...state,
+    moderation: { ...state.moderation, barred: barred.slice(-barredMax) },
+    ...(aliases && { barredAliases: barredAliases.slice(-barredMax) })
+  }
+  return withBarredEarlier(next, [...barred.slice(0, -barredMax), ...barredAliases.slice(0, -barredMax)])
 }
 
 /** Why moderation denies this token a new seat, or null if it does not. */
 export const refusalOf = (
-  { banned = [], barredAliases = [], moderation }: RoomState,
+  state: RoomState,
   tokenHash: TokenHash,
   alias?: TokenHash
 ): Extract<SeatRefusal, "locked" | "removed"> | null => {
-  const isBarred = [...moderation?.barred ?? [], ...barredAliases, ...banned].some((one) =>
-    one === tokenHash || one === alias
+  const { banned = [], barredAliases = [], moderation } = state
+  const latest = new Set([...moderation?.barred ?? [], ...barredAliases, ...banned])
+  const isBarred = [tokenHash, ...alias === undefined ? [] : [alias]].some((hash) =>
+    latest.has(hash) || wasBarredEarlier(state, hash)
   )
   return isBarred ? "removed" : moderation?.isLocked === true ? "locked" : null
 }

@@ -45,8 +45,8 @@ const moderationOf = (room: RoomState, { moderation }: RoomState): Pick<RoomStat
   return own ? { moderation: { ...own, barred, isLocked, muted } } : {}
 }
 
-const merged = ({ suspended: _s, ...room }: RoomState, position: RoomState, at: Seq): RoomState => {
-  const { backend, game, options, outbox, paused, secret, suspended, time } = position
+const merged = ({ barredEarlier: _b, suspended: _s, ...room }: RoomState, position: RoomState, at: Seq): RoomState => {
+  const { backend, barredEarlier, game, options, outbox, paused, secret, suspended, time } = position
   const { newcomers, seats } = seatsOf(room, position)
   const away = position.seats.flatMap(({ awaySince, seat }) => awaySince === null ? [] : seat)
   const { absent = away, answers = [] } = paused ?? suspended ?? {}
@@ -60,6 +60,7 @@ const merged = ({ suspended: _s, ...room }: RoomState, position: RoomState, at: 
     nextSeat: Math.max(position.nextSeat, room.nextSeat, ...newcomers.map((seat) => seat + 1)) as SeatId,
     match: postponed(position.match, room.clock - (suspended ?? position).clock),
     ...moderationOf(room, position),
+    ...(barredEarlier && { barredEarlier }),
     ...(secret && { secret }),
     ...(room.time && { time: time ?? { ...room.time, deadlineMs: null } }),
     ...(room.outbox && { outbox: { ...room.outbox, leavers: outbox?.leavers ?? [] } }),

@@ -228,7 +228,8 @@ export const moderated = (rules: AnyRules, state: Applying, measure: Measure): A
         (record) => ({ ...record, profile: { ...record.profile, name: measure.name } })
       )
     case "remove":
-      return left(rules, { ...next, ...Moderation.barringAliases(state, measure.seat) }, measure.seat)
+      // The seat exists, as checked above.
+      return left(rules, Moderation.barring(next, state.seats.find(({ seat }) => seat === measure.seat)!), measure.seat)
     case "lock":
     case "close":
       return next

@@ -34,7 +34,7 @@ export const after = (game: Room.AnyRules, state: Room.RoomState, event: Event):
 
 /** Replays get shared, and the moderator's hash is enough to moderate. */
 export const withoutSecrets = (
-  { barredAliases: _b, moderation, seats, undo: _undo, ...state }: Room.RoomState
+  { barredAliases: _b, barredEarlier: _e, moderation, seats, undo: _undo, ...state }: Room.RoomState
 ): Room.RoomState => ({
   ...state,
   seats: seats.map(({ aliases: _a, current: _, ...record }) => ({ ...record, tokenHash: nobody })),

@@ -437,6 +437,7 @@ export const hash = (state: RoomState): number => {
   const { barredAliases: _b, former: _f, isTried: _t, nonces: _n, reign: _, rules: _r, undo: _u, ...rest } = state
   return StateHash.hash({
     ...rest,
+    barredEarlier: undefined,
     dated: undefined,
     retried: undefined,
     ...(rest.time && { time: Pauses.switched(rest.time, false) }),

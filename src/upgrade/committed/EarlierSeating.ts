@@ -1,6 +1,6 @@
 /**
  * How 0.4.0 and earlier decided a request for a seat. They had no guests or inviters, gave an absent player no time to
- * reconnect, and called the rules' `back` for every move of a seat.
+ * reconnect, forgot all but the latest removed players, and called the rules' `back` for every move of a seat.
  */
 import { mayBeReconnecting, reservesSeats } from "../../core/host/sequencer/Lifecycle.ts"
 import type { Seating } from "../../core/host/sequencer/Requests.ts"
@@ -9,7 +9,7 @@ import * as Moderation from "../../core/room/Moderation.ts"
 import * as Seats from "../../core/room/Seats.ts"
 
 /** Without `needsProof`, the hash of a seat's token is enough to move the seat, as in 0.2.0. */
-export const earlierSeating = (needsProof: boolean): Seating => (rules, state, taker) => {
+export const earlierSeating = (needsProof: boolean): Seating => (rules, { barredEarlier: _, ...state }, taker) => {
   const { account, node, proof, tokenHash } = taker
   const back = Seats.back(state, taker)
   const elsewhere = state.seats.find((record) => record.tokenHash === tokenHash && record.node !== node)

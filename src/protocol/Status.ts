@@ -43,6 +43,7 @@ export const RoomStatus = Schema.Struct({
   state: Schema.Union(Stage, Schema.Literal("open", "ended")),
   seq: Seq,
   clock: Clock,
+  /** Each seat is listed in the status's `players` or `unscoredPlayers`. */
   seats: Count,
   /** On the host, how many events each follower (by id) has not yet acknowledged. Empty on other nodes. */
   lag: Schema.Record({ key: Schema.String, value: Count }),
@@ -199,6 +200,11 @@ export const Status = Schema.Struct({
   /** On a node that uses WebRTC, the route to each peer and the state of the servers. */
   routes: optional(RoutesStatus),
   players: Schema.Array(PlayerStatus),
+  /**
+   * The players of rooms that are saved under other rules than this node's, as they are during an update. The node cannot
+   * compute their scores, so `players` lacks them. Missing if there are none.
+   */
+  unscoredPlayers: optional(Schema.Array(PlayerStatus.omit("score", "gamesWon"))),
   rooms: Schema.Array(RoomStatus),
   reigns: Schema.Array(ReignStatus),
   counters: Counters,

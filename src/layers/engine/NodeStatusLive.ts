@@ -32,7 +32,7 @@ import * as NoHostReason from "../consensus/election/NoHostReason.ts"
 import * as StorageWait from "../host/faults/StorageWait.ts"
 import { Supervision } from "../host/faults/Supervision.ts"
 import { inline } from "../network/queues/Subscribers.ts"
-import { playersIn, playersWith } from "./PlayerStatuses.ts"
+import { playersIn, playersWith, unscoredIn } from "./PlayerStatuses.ts"
 
 /** How long a disconnected peer stays listed in the status, so that users can see that it left. */
 const downShownMs = 10_000
@@ -182,6 +182,7 @@ export const layer = Layer.scoped(
       const diagnoses = relevant(linked?.diagnoses ?? [], reign !== null)
       const trouble = replica.trouble()
       const update = replica.update()
+      const opaque = update.opaque?.() ?? []
       const closedVersion = update.closedVersion ??
         (reportsRules && update.hasRules ? sleeping?.highestVersion() : 0) ?? 0
       const wait = storageWait()
@@ -218,8 +219,9 @@ export const layer = Layer.scoped(
         peers: listPeers(states, health, routes),
         ...(routes && { routes }),
         players: playersIn(game, ruleRunner, rooms),
+        ...unscoredIn(game, opaque),
         rooms: yield* Effect.forEach(
-          [...rooms, ...update.opaque?.() ?? []],
+          [...rooms, ...opaque],
           (state) => Effect.map(server.lag(state.room), (lag) => roomOf(game, state, lag))
         ),
         reigns: (yield* replica.reigns).map((entry) => seenBy(identity.peerId, entry)),

@@ -12,6 +12,13 @@ export const playersIn = (game: AnyGame, ruleRunner: RuleRunner, rooms: Readonly
     playersWith(game, rooms[at]!, outcome?.standings as Standings ?? [])
   )
 
+export const unscoredIn = (game: AnyGame, rooms: ReadonlyArray<RoomState>): Pick<Status, "unscoredPlayers"> => {
+  const players = rooms.flatMap((state) => playersWith(game, state, []))
+  return players.length === 0
+    ? {}
+    : { unscoredPlayers: players.map(({ gamesWon: _g, score: _s, ...player }) => player) }
+}
+
 export const playersWith = (game: AnyGame, state: RoomState, standings: Standings): Status["players"] => {
   return state.seats.map((record) => {
     const standing = standings.find((one) => one.seat === record.seat)

@@ -91,19 +91,27 @@ const nameOf = (status: Status) => (peerId: string): string =>
     ? status.name
     : status.peers.find((peer) => peer.peerId === peerId)?.name ?? peerId.slice(0, 8)
 
+type Player = NonNullable<Status["unscoredPlayers"]>[number] & { readonly score?: number; readonly gamesWon?: number }
+
+const playersOf = ({ players, unscoredPlayers = [] }: Status): ReadonlyArray<Player> => [...players, ...unscoredPlayers]
+
 const players = (status: Status, ink: Ink): ReadonlyArray<string> => {
   const name = nameOf(status)
-  const sorted = [...status.players].sort((a, b) =>
-    a.room < b.room ? -1 : a.room > b.room ? 1 : b.gamesWon - a.gamesWon || b.score - a.score || a.seat - b.seat
+  const sorted = playersOf(status).toSorted((a, b) =>
+    a.room < b.room
+      ? -1
+      : a.room > b.room
+      ? 1
+      : (b.gamesWon ?? 0) - (a.gamesWon ?? 0) || (b.score ?? 0) - (a.score ?? 0) || a.seat - b.seat
   )
-  const columns: ReadonlyArray<Table.Column<Status["players"][number]>> = [
+  const columns: ReadonlyArray<Table.Column<Player>> = [
     { title: "player", cell: (player) => player.name, ink: (player) => player.away ? ink.quiet : ink.bold },
-    { title: "score", cell: (player) => count(player.score), align: "right" },
-    { title: "won", cell: (player) => count(player.gamesWon), align: "right" },
+    { title: "score", cell: ({ score }) => score === undefined ? "?" : count(score), align: "right" },
+    { title: "won", cell: ({ gamesWon }) => gamesWon === undefined ? "?" : count(gamesWon), align: "right" },
     { title: "node", cell: (player) => name(player.node) },
     { title: "", cell: (player) => player.away ? "away" : "", ink: () => ink.odd }
   ]
-  const room = { title: "room", cell: (player: Status["players"][number]) => player.room }
+  const room = { title: "room", cell: (player: Player) => player.room }
   return Table.format(status.rooms.length > 1 ? [room, ...columns] : columns, sorted, ink)
 }
 
@@ -225,7 +233,9 @@ const sharded = (
   `${ink.bold(status.game)} in cluster ${ink.bold(status.cluster)}: ${status.name} is ${
     isReady ? ink.good("ready") : ink.odd(notReady === undefined ? "not ready" : `not ready: ${readable(notReady)}`)
   }`,
-  ink.quiet(`rooms here: ${status.rooms.length}, with ${seat(status.players.length)}; up for ${span(status.uptimeMs)}`),
+  ink.quiet(
+    `rooms here: ${status.rooms.length}, with ${seat(playersOf(status).length)}; up for ${span(status.uptimeMs)}`
+  ),
   ...suspendedRooms(status),
   ...(status.waitsFor === null ? [] : [ink.odd(`waiting: ${readable(status.waitsFor)}`)]),
   ...(status.closedRooms === undefined ? [] : [ink.odd(readable(status.closedRooms))]),
@@ -267,7 +277,7 @@ export const formatStatus = (status: Status, ink: Ink): string => {
       `clock ${count(status.clock)} (${span(status.clock * 1000 / status.tickRate)} of play), event ${
         count(status.seq)
       }, `
-        + `${seat(status.players.length)}; up for ${span(status.uptimeMs)}, ${first}`
+        + `${seat(playersOf(status).length)}; up for ${span(status.uptimeMs)}, ${first}`
     ),
     ...otherRules(status, ink),
     ...(status.waitsFor === null ? [] : [ink.odd(`waiting for ${status.waitsFor}`)]),

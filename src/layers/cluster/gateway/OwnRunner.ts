@@ -68,6 +68,10 @@ export const including = (gateway: Required<StatusService>): Effect.Effect<Statu
             ...now,
             ...(runner.closedRooms && { closedRooms: runner.closedRooms }),
             rooms: [...now.rooms, ...unwatched],
+            players: [
+              ...now.players,
+              ...runner.players.filter(({ room }) => unwatched.some((one) => one.room === room))
+            ],
             sharding: { ...now.sharding!, runner: runner.peerId }
           }
         })

@@ -58,6 +58,21 @@ describe.each(["bully", "quorum", "raft"] as const)("an update with %s", (mode) 
     )
   }
 
+  test("lists the players of a room that other rules have saved, without scores", mode, function*(all) {
+    const { players } = yield* all[0].status
+    assert.isNotEmpty(players)
+    for (const { stop } of all) yield* stop
+    yield* all[0].start(v2)
+    yield* advance(200)
+    const waiting = yield* all[0].status
+    assert.lengthOf(waiting.unscoredPlayers, waiting.rooms[0].seats)
+    assert.deepEqual(waiting.unscoredPlayers.map(({ name }) => name), players.map(({ name }) => name))
+    assert.notProperty(waiting.unscoredPlayers[0], "score")
+    for (const { start } of all.slice(1)) yield* start(v2)
+    yield* advance(20_000)
+    assert.notProperty(yield* all[0].status, "unscoredPlayers")
+  })
+
   test("returns to the old version after two failed attempts", mode, function*(all) {
     const newest = yield* rollOut(all, faulty)
     yield* rollOut(all, faulty)

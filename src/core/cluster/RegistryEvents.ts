@@ -12,6 +12,10 @@ export interface LogEvent {
 const owns = (registry: Registry, { group, number }: Member): boolean =>
   locksOf(registry, group).some((lock) => lock?.owner === number)
 
+/** A runner cannot have a standby if there is no other, apart from its own restarted process. */
+const isAlone = ({ members }: Registry, { address, host, port }: Member): boolean =>
+  members.every((one) => one.address === address && one.host === host && one.port === port)
+
 /** What became of the shards of a runner that has left. */
 const inherited = (before: Registry, after: Registry, gone: Member): ReadonlyArray<LogEvent> => {
   const locks = locksOf(after, gone.group).filter((_, shard) =>
@@ -25,7 +29,7 @@ const inherited = (before: Registry, after: Registry, gone: Member): ReadonlyArr
     const notes = { from: gone.name, to, shards: taken.length, cause, epoch: after.version }
     events.push({ level: cause === "handover" ? "info" : "warning", text: "shards taken over", notes })
   }
-  if (taken.length < locks.length) {
+  if (taken.length < locks.length && !isAlone(before, gone)) {
     const notes = { from: gone.name, shards: locks.length - taken.length, epoch: after.version }
     // A runner that drains saves its rooms first, and logs it if it cannot. The last runner of a deploy has nobody to take over.
     const level = gone.isDraining ? "info" : "warning"

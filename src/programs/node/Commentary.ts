@@ -149,17 +149,18 @@ export const showPage = (setup: Setup) => showsLinks(setup) ? NodeProgram.showLi
 /** Prints the introduction, then reports changes in the cluster until the scope closes. */
 export const start = Effect.fnUntraced(function*(setup: Setup) {
   if (setup.quiet) return
-  const { page, sharedPages } = yield* WebGateway
+  const { page } = yield* WebGateway
   const { name } = yield* NodeIdentity
   const { name: game } = yield* CurrentGame
   const running: Introduction.Running = {
     game,
     name,
     page,
-    isShared: sharedPages.length > 0,
+    isShared: (yield* NodeProgram.pagesForOthers).length > 0,
     hasAccounts: (yield* Accounts) !== null,
     keyFile: Logging.mayPrintSecrets() ? undefined : yield* RunningNodes.ownFile
   }
   yield* Console.error((showsLinks(setup) ? Introduction.brief : Introduction.lines)(setup, running).join("\n"))
-  yield* Effect.forkScoped(follow)
+  // No other node can join a server with the embedded storage.
+  if (setup.storage !== "embedded") yield* Effect.forkScoped(follow)
 })

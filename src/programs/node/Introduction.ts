@@ -23,6 +23,7 @@ export interface Setup extends Pick<NodeOptions.Given, "cluster" | "discoveryPor
   readonly storageFile?: string | null
   /** The option that has selected the peer cluster for a game that would otherwise run on a storage. */
   readonly selectedBy?: string | null
+  readonly share?: boolean
   readonly app?: Option.Option<string>
   readonly dataDir?: Option.Option<string>
   readonly peer?: ReadonlyArray<string>
@@ -127,10 +128,12 @@ export const lines = (setup: Setup, running: Running): ReadonlyArray<string> => 
   const hasLink = setup.join?.link !== undefined
   const browsers = hasLink
     ? "open the game's link."
-    : isLocal
-    ? `cannot connect, because this node listens on ${setup.address} only.`
     : isShared
     ? "scan the QR code above, or open the address below it."
+    : isLocal
+    ? `cannot connect, because this node listens on ${setup.address} only.`
+    : setup.share
+    ? "cannot connect until this machine is on a network."
     : "choose Invite on the page, or restart with --share."
   const others: ReadonlyArray<readonly [string, string]> = setup.command === "play"
     ? [["Other players", `${hasLink ? "open the game's link, or run" : `run this ${where}`}: ${joinCommand(setup)}`]]
@@ -169,12 +172,17 @@ export const lines = (setup: Setup, running: Running): ReadonlyArray<string> => 
   ]
 }
 
-const sharing = ({ dataDir = Option.none(), storage }: Setup): string =>
-  storage === "embedded" && Option.isNone(dataDir) ? "--share and --data-dir" : "--share"
+/** What it takes for other machines to reach a page that they cannot. */
+const sharing = ({ address, dataDir = Option.none(), share, storage }: Setup): string =>
+  share
+    ? Networks.isLoopback(address) ? "choose another --ip (or GAME_IP)" : "connect this one to a network"
+    : storage === "embedded" && Option.isNone(dataDir)
+    ? "use --share and --data-dir"
+    : "use --share"
 
 /** What follows a server's two links in a terminal. */
 export const brief = (setup: Setup, { game, hasAccounts = false, isShared }: Running): ReadonlyArray<string> => [
-  `Serving ${game}. ${isShared ? "" : `To let other machines connect, use ${sharing(setup)}. `}Press Ctrl-C to stop.`,
+  `Serving ${game}. ${isShared ? "" : `To let other machines connect, ${sharing(setup)}. `}Press Ctrl-C to stop.`,
   ...roomsOf(setup),
   ...isPrivate(setup) || setup.storage !== undefined || Networks.isLoopback(setup.address)
     ? []

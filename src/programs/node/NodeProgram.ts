@@ -8,6 +8,7 @@ import { join, resolve, sep } from "node:path"
 import type { AnyGame } from "../../games/Game.ts"
 import * as PageFiles from "../../layers/http/assets/PageFiles.ts"
 import * as Networks from "../../layers/network/sockets/Networks.ts"
+import { isRemoteOrigin } from "../../layers/network/sockets/RequestChecks.ts"
 import * as OwnAddress from "../../layers/node/OwnAddress.ts"
 import { StartError } from "../../layers/node/StartChecks.ts"
 import { roomsMax } from "../../protocol/Event.ts"
@@ -116,6 +117,12 @@ const printCode = ([page, ...others]: readonly [string, ...ReadonlyArray<string>
     for (const other of others) yield* Console.log(`On another network of this machine: ${other}`)
   })
 
+/** The page's addresses that another machine can open. A page that is shared on loopback has none. */
+export const pagesForOthers = Effect.map(
+  WebGateway,
+  ({ sharedPages }) => sharedPages.filter((page) => isRemoteOrigin(new URL(page).origin))
+)
+
 /** Lets other commands find this node. */
 const register = Effect.gen(function*() {
   const { page, playersPage, sharedPages } = yield* WebGateway
@@ -128,7 +135,8 @@ const register = Effect.gen(function*() {
  * key in a terminal, and the players' key elsewhere.
  */
 export const showPage = Effect.gen(function*() {
-  const { page, playersPage, sharedPages: [first, ...others] } = yield* WebGateway
+  const { page, playersPage } = yield* WebGateway
+  const [first, ...others] = yield* pagesForOthers
   yield* register
   yield* Console.log(Logging.mayPrintSecrets() ? page : playersPage)
   if (first !== undefined) yield* printCode([first, ...others])
@@ -137,10 +145,11 @@ export const showPage = Effect.gen(function*() {
 
 /** Prints the owner's link and the players' for a person at a terminal, then a QR code if the page is shared. */
 export const showLinks = Effect.gen(function*() {
-  const { page, playersPage, sharedPages: [shared, ...others] } = yield* WebGateway
+  const { page, playersPage, sharedPages: [local = playersPage] } = yield* WebGateway
+  const [shared, ...others] = yield* pagesForOthers
   yield* register
   yield* Console.log(`For you:      ${page}  (keep it private)`)
-  yield* Console.log(`For players:  ${shared ?? `${playersPage}  (on this machine only)`}`)
+  yield* Console.log(`For players:  ${shared ?? `${local}  (on this machine only)`}`)
   for (const other of others) yield* Console.log(`              ${other}  (on another network)`)
   if (shared !== undefined) yield* printQrCode(shared)
 })

@@ -10,7 +10,9 @@ describe.each([[[]], [["--storage", "raft"]]])("serve %j", (storage) => {
   const command = () => ["serve", "--game", "gather", "--data-dir", temporaryDirectory(), ...storage]
 
   test.skipIf(!has("script"))("prints two links and no log in a terminal", async () => {
-    const line = [node, program, ...command(), "--ip", new Lan().nextAddress(), "--http-port", "0"].join("' '")
+    const line = [node, program, ...command(), "--share", "--ip", new Lan().nextAddress(), "--http-port", "0"].join(
+      "' '"
+    )
     const terminal = new Run([], env, ["script", "-qec", `exec '${line}'`, "/dev/null"], "pipe")
     await eventually("the introduction", async () => terminal.stdout.includes("Ctrl-C") || null)
     const [own, players] = terminal.stdout.match(/http\S+/g)!
@@ -18,9 +20,24 @@ describe.each([[[]], [["--storage", "raft"]]])("serve %j", (storage) => {
     expect(terminal.stdout).toMatch(/^For you: .*\r\nFor players: /)
     expect(own).not.toContain(key)
     expect(players).toBe(new URL(`#key=${key}`, own).href)
-    expect(terminal.stdout).not.toContain("level=")
+    expect(terminal.stdout).not.toMatch(/level=|▄/)
+    expect(terminal.stdout).toMatch(/on this machine only[^]*choose another --ip/)
     terminal.child.stdin!.write("\x03")
     await terminal.end()
+  })
+
+  test("offers phones no loopback address, even with --share", async () => {
+    const server = await new Lan().start({ command: [...command(), "--share"], env })
+    await eventually("the introduction", async () => server.stderr.includes("Ctrl-C") || null)
+    expect(server.stdout).not.toMatch(/Phones|▄/)
+    expect(server.stderr).toMatch(/Phones: +cannot connect/)
+  })
+
+  test("offers phones its public address, even on loopback", async () => {
+    const server = await new Lan().start({ command: [...command(), "--origin", "https://game.example"], env })
+    await eventually("the introduction", async () => server.stderr.includes("Ctrl-C") || null)
+    expect(server.stdout).toContain("Phones and other machines: https://game.example/")
+    expect(server.stderr).toMatch(/Phones: +scan the QR code/)
   })
 
   test("starts with the players' link anywhere else", async () => {

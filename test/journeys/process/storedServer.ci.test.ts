@@ -1,9 +1,11 @@
 /** `hostless serve game.js` keeps its rooms in the embedded storage. */
+import { execFileSync } from "node:child_process"
 import { cpSync, existsSync, statSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { assert, onTestFinished, test } from "vitest"
 import { WebSocket } from "ws"
 import { connect } from "../../../src/browser/client/connect.ts"
+import { has } from "./commands.ts"
 import { projectWith } from "./gameFile.ts"
 import { eventually, Lan, type RealNode, run, temporaryDirectory } from "./nodes.ts"
 
@@ -64,8 +66,27 @@ test("a server without options keeps every move and its links through Ctrl-C and
   const second = await serve()
   await add(first.page, "b")
   await second.kill()
-  await serve()
+  const third = await serve()
   assert.deepEqual(await add(first.page, "c"), ["a", "b", "c"])
+  for (const { stderr } of [first, second, third]) assert.notMatch(stderr, /level=WARN|standby|Runner .* joined/)
+})
+
+test.skipIf(!has("ss"))("a server listens only at its address, and with an app not for broadcasts", async () => {
+  const { serve } = setUp()
+  const app = temporaryDirectory()
+  writeFileSync(join(app, "index.html"), "<!doctype html>")
+  /** Its sockets that are not at its own address. */
+  const othersOf = async (...args: ReadonlyArray<string>): Promise<ReadonlyArray<string>> => {
+    const server = await serve(...args)
+    const lines = execFileSync("ss", ["-Hlnp", "--udp", "--tcp"], { encoding: "utf8" }).split("\n")
+    await stop(server)
+    return lines.filter((line) => line.includes(`pid=${server.child.pid},`))
+      .map((line) => line.split(/ +/)[4]!.replace(/:\d+$/, ""))
+      .filter((address) => address !== server.address)
+  }
+  assert.deepEqual(await othersOf(), ["127.255.255.255"])
+  assert.deepEqual(await othersOf("--app", app), [])
+  assert.deepEqual(await othersOf("--app", app, "--client-port", "0"), ["127.255.255.255"])
 })
 
 test("rehearsals and backups work while the server runs, and when it is stopped", async () => {

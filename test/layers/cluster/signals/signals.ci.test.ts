@@ -65,7 +65,14 @@ it("a takeover or a drain is one event, however many shards it moves", () => {
   }
   const textsOf = (command: Command) => eventsOf(command).map(({ text }) => text)
   for (const [joined, name] of ["a", "b"].entries()) {
-    const applicant = { peerId: peerIdOf(joined), process: name, name, address: "10.0.0.1", port: 1, group: "v1-1" }
+    const applicant = {
+      peerId: peerIdOf(joined),
+      process: name,
+      name,
+      address: "10.0.0.1",
+      port: joined + 1,
+      group: "v1-1"
+    }
     assert.deepEqual(textsOf({ _tag: "join", applicant: applicant as Applicant, joined, atMs: 1 }), ["runner joined"])
   }
   const shards = [0, 1, 2]
@@ -78,9 +85,24 @@ it("a takeover or a drain is one event, however many shards it moves", () => {
     { level: "warning", text: "shards taken over", notes: { from: "a", to: "b", shards: 3, cause: "crash", epoch: 5 } }
   ])
   const alone = registry
-  assert.match(textsOf({ _tag: "say", by: 2, what: "leaving" })[1], /no standby/)
+  assert.deepEqual(textsOf({ _tag: "say", by: 2, what: "leaving" }), ["runner left"])
+
+  const joinAt = (port: number) => {
+    const applicant = { peerId: peerIdOf(2), process: "c", name: "c", address: "10.0.0.1", port, group: "v1-1" }
+    eventsOf({ _tag: "join", applicant: applicant as Applicant, joined: 2, atMs: 1 })
+  }
+  registry = alone
+  joinAt(2)
+  assert.deepEqual(textsOf({ _tag: "say", by: 2, what: "leaving" }), ["runner left"], "its own successor is no standby")
 
   registry = alone
+  joinAt(3)
+  const uncovered = registry
+  const [, lost] = eventsOf({ _tag: "say", by: 2, what: "leaving" })
+  assert.equal(lost.level, "warning")
+  assert.match(lost.text, /no standby/)
+
+  registry = uncovered
   eventsOf({ _tag: "say", by: 2, what: "draining" })
   assert.deepEqual(eventsOf({ _tag: "say", by: 2, what: "leaving" }).map(({ level }) => level), ["info", "info"])
 

@@ -32,7 +32,7 @@ test.skipIf(!hasPostgres)(
     )
     const states = stored.map(({ bytes }) => decodeBody(bytes as Uint8Array) as RoomState)
     assert.deepEqual(
-      states.map(({ game, time }) => [(game as { missed: number }).missed, time!.deadlineMs]),
+      states.map(({ game, time }) => [(game as { state: { missed: number } }).state.missed, time!.deadlineMs]),
       Array.from({ length: 1_000 }, () => [1, null])
     )
   },

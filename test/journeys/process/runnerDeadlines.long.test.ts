@@ -1,4 +1,5 @@
 import { assert, test } from "vitest"
+import { ownState } from "../../../src/core/room/context/OwnState.ts"
 import type { RoomState } from "../../../src/core/room/Room.ts"
 import { decodeBody } from "../../../src/protocol/Frame.ts"
 import { eventually } from "./nodes.ts"
@@ -32,7 +33,7 @@ test.skipIf(!hasPostgres)(
     )
     const states = stored.map(({ bytes }) => decodeBody(bytes as Uint8Array) as RoomState)
     assert.deepEqual(
-      states.map(({ game, time }) => [(game as { state: { missed: number } }).state.missed, time!.deadlineMs]),
+      states.map(({ game, time }) => [(ownState(game) as { missed: number }).missed, time!.deadlineMs]),
       Array.from({ length: 1_000 }, () => [1, null])
     )
   },

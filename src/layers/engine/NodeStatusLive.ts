@@ -27,6 +27,7 @@ import { ProgramTimes } from "../../services/node/ProgramTimes.ts"
 import { background } from "../../services/node/Supervisor.ts"
 import { type Peer, PeerLinks } from "../../services/PeerLinks.ts"
 import { Sleeping } from "../../services/storage/Sleeping.ts"
+import { Pairing, type PairingState } from "../../services/tab/Pairing.ts"
 import * as NodeStates from "../consensus/election/NodeStates.ts"
 import * as NoHostReason from "../consensus/election/NoHostReason.ts"
 import * as StorageWait from "../host/faults/StorageWait.ts"
@@ -108,6 +109,11 @@ const describe = (reason: NoHostReason.NoHostReason, isUnanswered: boolean, upda
   return isUnanswered ? "a node that runs the game with this invitation" : null
 }
 
+const awaitedPair = (pairing: PairingState | null): string | null =>
+  pairing === null || pairing.isOpen || pairing.mayHost()
+    ? null
+    : "the nodes that held the latest moves. If they will not return, run \"hostless recover\""
+
 const membershipOf = (
   election: Status["election"],
   servers: Servers | undefined
@@ -137,6 +143,7 @@ export const layer = Layer.scoped(
     const { otherProtocols } = yield* PeerLinks
     const detector = yield* FailureDetector
     const election = yield* Election
+    const pairing = yield* Pairing
     const replica = yield* Replica
     // The status names the rules only if the replica knows of them.
     const reportsRules = (yield* Replica).update !== undefined
@@ -201,6 +208,7 @@ export const layer = Layer.scoped(
         host: states.role === "electing" ? null : reign?.host ?? null,
         ...membershipOf(yield* election.status, election.servers),
         waitsFor: describe(reason, isUnanswered, update) ?? election.servers?.waitsFor() ??
+          (states.role === "electing" ? awaitedPair(pairing) : null) ??
           (storage && `${storage} to accept writes`),
         ...(wait && { storage: wait.relief.length > 0 ? "relieved" : "waiting" }),
         ...(closedVersion > game.version && { closedRooms: closedRooms(closedVersion) }),

@@ -40,7 +40,7 @@ const serveSite = async (settings: object) => {
   return `${await relays["hostless meet"](site).firstLine()}#join=${invitation}`
 }
 
-it("nodes meet at hostless meet, and play on and fail over after it is killed", async () => {
+it("nodes meet at hostless meet, play on after it is killed, and then need the operator to replace their host", async () => {
   const [relay, dead] = [relays["hostless meet"](), relays["hostless meet"]()]
   const urls = ["--relay", await dead.firstLine(), "--relay", await relay.firstLine()]
   await dead.kill()
@@ -59,6 +59,9 @@ it("nodes meet at hostless meet, and play on and fail over after it is killed", 
   const host = nodes[after.findIndex(({ role }) => role === "host")]!
   await host.kill()
   const survivors = nodes.filter((node) => node !== host)
+  await untilAll("the reason", survivors, ({ waitsFor }) => /hostless recover/.test(waitsFor ?? ""), patience)
+  const { code, stderr } = await run(["recover", "--yes", "--url", survivors[0]!.url])
+  assert.strictEqual(code, 0, stderr)
   await untilAll("a new host", survivors, ({ epoch }) => epoch > before!.epoch, patience)
   assert.isAbove(clockOf((await playing(survivors))[0]!), clockOf(after[0]!))
 })

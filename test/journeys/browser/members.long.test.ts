@@ -17,7 +17,7 @@ describe.skipIf(findChromium() === null)("the page", () => {
     assert.isEmpty(errors)
   })
 
-  it("takes the player key, and lets the moderator of a private cluster remove a node", async () => {
+  it("takes the player key, and lets only the owner of a private cluster's moderator remove a node", async () => {
     const [lan, invitation] = [new Lan(), Invitation.create()]
     const env = { ...relaxed(), GAME_JOIN: Redacted.value(invitation) }
     const ada = await lan.start({ name: "Ada", bots: 0, env, args: ["--private"] })
@@ -26,11 +26,13 @@ describe.skipIf(findChromium() === null)("the page", () => {
       lan.start({ name: "Cy", bots: 0, env })
     ])
     await untilAll("one cluster", [ada, bo, cy], agreed)
-    const { errors, page } = await open(`${ada.url}/#key=${Redacted.value(Invitation.playerKeyOf(invitation))}`)
+    const player = await open(`${ada.url}/#key=${Redacted.value(Invitation.playerKeyOf(invitation))}`)
+    await join(player.page)
+    await player.page.getByText("The cluster is private: nodes need an invitation").waitFor()
+    const { errors, page } = await open(ada.page)
     await join(page)
-    await page.getByText("The cluster is private: nodes need an invitation").waitFor()
-    await page.getByRole("button", { name: "Manage nodes" }).waitFor()
     await page.getByRole("button", { name: "Manage nodes" }).click()
+    assert.strictEqual(await player.page.getByRole("button", { name: "Manage nodes" }).count(), 0)
     const row = page.getByRole("dialog").getByRole("listitem").filter({ hasText: "Cy" })
     await row.getByRole("button", { name: "Remove" }).click()
     await row.getByRole("button", { name: "Remove for good?" }).click()

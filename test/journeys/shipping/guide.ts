@@ -18,12 +18,13 @@ export const caddyfile = (servers: ReadonlyArray<string>): string =>
   block("game.example {").replace(/(10\.0\.0\.\d:8080 )+/, servers.map((address) => `${address}:8080 `).join(""))
     .replace("{\n", `{\n${block("reverse_proxy /token")}\n`)
 
-/** The first turn lasts for the whole test and keeps all guesses, so that every move can be checked at the end. */
+/** Every player must sign in. The first turn lasts for the whole test and keeps all guesses, so that every move can be checked at the end. */
 export const createProject = async (): Promise<string> => {
   const project = await createTemplate("party", "scribble")
   await complete(project, "npm", ...quietly, "--package-lock-only")
   writeFileSync(join(project, ".env.production"), `${block("VITE_GAME_KEY=")}\n${block("VITE_TOKEN_URL=")}`)
   edit(join(project, "settings.ts"), /(choosing|drawing|absenceSeconds): \d+/g, "$1: 6000")
   edit(join(project, "turns.ts"), "if (guesses.length > 12) guesses.shift()", "")
+  edit(join(project, "server.ts"), "guests: true, ", "")
   return project
 }

@@ -7,6 +7,7 @@ import { createHash } from "node:crypto"
 import { ownState, withOwnState } from "../../../../src/core/room/context/OwnState.ts"
 import { chainInput } from "../../../../src/core/room/InputLedger.ts"
 import { apply, numbered, type RoomState, view as viewOf } from "../../../../src/core/room/Room.ts"
+import { optionRulesOf } from "../../../../src/core/room/Rules.ts"
 import type { AnyGame } from "../../../../src/games/Game.ts"
 import type { Epoch, Profile, RoomId, SeatId } from "../../../../src/protocol/Ids.ts"
 import { PeerId } from "../../../../src/protocol/Ids.ts"
@@ -114,7 +115,7 @@ export class MemoryGame {
   open(room: RoomId): Room {
     const existing = this.rooms.get(room)
     if (existing !== undefined) return existing
-    const { options } = this.options
+    const { game, options = optionRulesOf(game)?.defaults } = this.options
     const opened: Room = {
       room,
       snapshot: this.after(null, { _tag: "opened", room, seed: room.length * 7919, secret: "0".repeat(32), options }),

@@ -140,9 +140,7 @@ export const lines = (setup: Setup, running: Running): ReadonlyArray<string> => 
     : [
       [
         "Players",
-        hasAccounts
-          ? "sign in through your app."
-          : Option.isSome(setup.app ?? Option.none())
+        hasAccounts || Option.isSome(setup.app ?? Option.none())
           ? "open your app in a browser."
           : `run this ${where}: ${joinCommand(setup)}`
       ],
@@ -161,7 +159,7 @@ export const lines = (setup: Setup, running: Running): ReadonlyArray<string> => 
     ["You", ownerAdvice(running)],
     ...others,
     ["Phones", browsers],
-    ["Access", `${hasAccounts ? "onAuth admits players. For nodes, the cluster is " : ""}${accessOf(setup)}`],
+    ["Access", `${hasAccounts ? "Your server file admits players. For nodes, the cluster is " : ""}${accessOf(setup)}`],
     ["To stop", `press Ctrl-C. The game continues ${continuation(setup)}.`]
   ]
   const role = setup.command === "play" ? `Running ${game} on node` : `Serving ${game} as server`
@@ -186,5 +184,5 @@ export const brief = (setup: Setup, { game, hasAccounts = false, isShared }: Run
   ...roomsOf(setup),
   ...isPrivate(setup) || setup.storage !== undefined || Networks.isLoopback(setup.address)
     ? []
-    : [`${hasAccounts ? "onAuth admits players. For nodes, the" : "The"} cluster is ${accessOf(setup)}`]
+    : [`${hasAccounts ? "Your server file admits players. For nodes, the" : "The"} cluster is ${accessOf(setup)}`]
 ]

@@ -74,7 +74,10 @@ const failuresOf = ({ game, measure, nowMs }: RunnerContext) => {
         : unloadable
       if (all.get(room)?.reason !== reason) {
         measure("unmigrated", 1)
-        const remedy = "Deploy the rules that saved it, or a new version that migrates it. " +
+        const remedy =
+          `Deploy the rules that saved it, or ${
+            isMigration ? "correct the migration" : "a new version that migrates it"
+          }. ` +
           `To discard the match, run "hostless rooms delete ${idOfRoom(room)}".`
         const message = isMigration ? "migration failed" : "cannot load a stored room"
         yield* Effect.annotateLogs(Effect.logError(message), { room, reason, remedy })

@@ -14,7 +14,11 @@ const dispatch = (thrown: unknown): void => {
   HookOrigins.outside(() => handlers.at(-1)?.(thrown, origin))
 }
 
+/** A log that cannot be written, such as to a pipe whose reader has gone, is no reason to stop. Reporting it would fail again. */
+const dropOutput = (): void => {}
+
 const listen = (how: "on" | "off"): void => {
+  for (const output of [process.stdout, process.stderr]) output[how]("error", dropOutput)
   process[how]("uncaughtException", dispatch)
   process[how]("unhandledRejection", dispatch)
 }

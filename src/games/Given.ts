@@ -18,3 +18,8 @@ export const definedProblem = ({ name }: { readonly name: string }): string =>
 /** Why `caller` cannot use this value as its game, or null. */
 export const gameProblem = (caller: string, value: unknown): string | null =>
   isGame(value) ? null : isDefined(value) ? definedProblem(value) : `${caller} needs a game, which game() returns.`
+
+/** @throws TypeError if these are rules from `define`. */
+export const refuseDefined = (game: AnyGame): void => {
+  if (isDefined(game)) throw new TypeError(definedProblem(game))
+}

@@ -12,6 +12,8 @@ import { type AnyGame, game, Schema } from "../../src/entries/games.ts"
 import { decide } from "../../src/games/Change.ts"
 import { freshSecret } from "../../src/layers/host/ticking/Seeds.ts"
 import { readPacked } from "../../src/protocol/Recording.ts"
+import { CurrentGame } from "../../src/services/host/CurrentGame.ts"
+import { BotMatch, Simulation } from "../../src/tools/simulation/index.ts"
 import { testRoom } from "../../src/tools/testkit/index.ts"
 import { define, setDeadline } from "../../src/upgrade/Define.ts"
 import { readerOf } from "../../src/upgrade/DefinedRules.ts"
@@ -68,7 +70,11 @@ const opened = (rules: AnyGame, amount: number) =>
 
 it("rules from define get one message, which points to the port", async () => {
   const message = /"sums" is written with define\(\).*docs\/define\.md/
-  assert.throws(() => testRoom(old as never), message)
+  for (
+    const use of [testRoom, BotMatch.record, CurrentGame.layer, (game: never) => Simulation.run({ game } as never)]
+  ) {
+    assert.throws(() => use(old as never), message)
+  }
   await expect(connect({ game: old as never, url: "ws://127.0.0.1:1" })).rejects.toThrow(message)
 })
 

@@ -2,6 +2,7 @@
 import { Context, Effect, Layer } from "effect"
 import { rulesOf } from "../../core/host/RulesId.ts"
 import type { AnyGame } from "../../games/Game.ts"
+import { refuseDefined } from "../../games/Given.ts"
 import { isPrepared, prepare } from "../../games/Prepare.ts"
 import { Application } from "../node/Application.ts"
 
@@ -18,6 +19,7 @@ export class CurrentGame extends Context.Tag("hostless/CurrentGame")<CurrentGame
    * ```
    */
   static readonly layer = (game: AnyGame): Layer.Layer<CurrentGame | Application> => {
+    refuseDefined(game)
     const rules = rulesOf(game)
     return Layer.merge(
       CurrentGame.prepared(game),

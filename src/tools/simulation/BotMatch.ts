@@ -11,6 +11,7 @@ import * as Room from "../../core/room/Room.ts"
 import { hasSecrets, privateView } from "../../core/room/Secrets.ts"
 import { mayMove } from "../../core/room/Turns.ts"
 import type { AnyGame } from "../../games/Game.ts"
+import { refuseDefined } from "../../games/Given.ts"
 import type { AppliedInput } from "../../protocol/Event.ts"
 import { Epoch, type InputNumber, mainRoom, PeerId, type SeatId, type Seq, type TokenHash } from "../../protocol/Ids.ts"
 
@@ -89,6 +90,7 @@ export const record = (
   game: AnyGame,
   { players, seconds = 60 }: { readonly players?: number; readonly seconds?: number } = {}
 ): Uint8Array => {
+  refuseDefined(game)
   const { max, min } = game.match?.players(game.match.defaults) ?? game.seats
   return Replay.encode(
     game,

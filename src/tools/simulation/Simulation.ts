@@ -3,6 +3,7 @@
  * deterministic: the same settings always produce the same bytes.
  */
 import { Duration, Effect, FiberRef } from "effect"
+import { refuseDefined } from "../../games/Given.ts"
 import * as VirtualLan from "../../layers/node/virtual/VirtualLan.ts"
 import type { FaultKind, PlannedFault } from "./faults/Fault.ts"
 import { withBot } from "./moves/GeneratedBot.ts"
@@ -54,6 +55,7 @@ export interface Outcome {
  * ```
  */
 export const run = (given: Settings, tracing: TraceOptions = { kept: 0, write: null }): Outcome => {
+  refuseDefined(given.game)
   const settings = { ...given, game: withBot(given.game), upgrade: given.upgrade && withBot(given.upgrade) }
   const problem = settings.upgrade === undefined ? null : Rollout.problemOf(settings.game, settings.upgrade)
   if (problem !== null) throw new RangeError(problem)

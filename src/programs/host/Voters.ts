@@ -108,7 +108,11 @@ const found = Command.make("found", target, (given) =>
   Effect.gen(function*() {
     const page = Option.getOrUndefined(given.url)
     yield* NodePage.decide(page, "api/voters/found")
-    yield* Console.log(textOf(yield* votersAt(page)))
+    // The server answers before it has elected itself.
+    const voters = yield* Effect.repeat(Effect.delay(NodePage.status(page), 250), {
+      until: (status) => status.voters !== undefined && status.voters.leader !== null
+    })
+    yield* Console.log(textOf(voters.voters!))
   }).pipe(OperatorToken.using(given), Effect.catchAll(ExitCode.complain))).pipe(
     Command.withDescription("Has an empty server found a new cluster without waiting for its peers.")
   )

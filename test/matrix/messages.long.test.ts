@@ -47,7 +47,7 @@ it("a recorder joins nodes that have accounts and effects, with their server fil
   const record = ["replay", "record", "--game", game, "--seconds", "1", "--out", out, ...where]
   assert.include((await run(record)).stderr, "Add --server")
   const recorder = new Run([...record, ...server])
-  await eventually("its advice", async () => recorder.stderr.includes("Runners record no replays") || null)
+  await eventually("its advice", async () => recorder.stderr.includes("This command records only peers") || null)
   await lan.start({ command: ["play", game, "--headless"], args: server })
   assert.equal((await recorder.end(60_000)).code, 0, recorder.stderr)
   assert.isNotEmpty(readFileSync(out))

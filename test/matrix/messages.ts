@@ -62,7 +62,10 @@ export const ofCommands: Record<string, Message> = {
   "replays, servers": async () => {
     const { run, temporaryDirectory } = await processes()
     const data = temporaryDirectory()
-    assert.include((await run(["replay", "export", "--data-dir", data])).stderr, "runners record no replays")
+    assert.include(
+      (await run(["replay", "export", "--data-dir", data])).stderr,
+      "To reach a server with a storage, omit --data-dir"
+    )
     const { code, stderr } = await run(["serve", "--storage", "raft", "--data-dir", data, "--journal-keep", "1GB"])
     assert.equal(code, 1)
     return stderr

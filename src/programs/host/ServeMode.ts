@@ -122,7 +122,9 @@ const refused = (detail: string): Mode => ({ _tag: "refused", detail })
 const onStorage = (asked: Asked, storage: StorageAddress.Storage): Mode => {
   const ofPeers = firstWith(asked, "peers")
   if (ofPeers !== null) {
-    const reason = Option.isSome(asked.journalKeep) ? " Servers with a storage record no replays." : ""
+    const reason = Option.isSome(asked.journalKeep)
+      ? " A server with a storage keeps no journal. To record replays, give the game \"replays\"."
+      : ""
     return refused(
       `${ofPeers} is for a peer cluster, and cannot be combined with --storage (or GAME_STORAGE). Remove one of them.${reason}`
     )

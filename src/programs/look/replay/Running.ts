@@ -42,7 +42,7 @@ const recordOptions = {
 }
 
 const unanswered = "No node has been found yet. Give the same --cluster, --transport and --server as the nodes have. "
-  + "Runners record no replays, and neither does a server with a storage."
+  + "This command records only peers. For a server with a storage, use \"hostless replay export\"."
 
 export const record = Command.make("record", recordOptions, (given) =>
   Effect.gen(function*() {

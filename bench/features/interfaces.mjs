@@ -103,7 +103,10 @@ const json = (patches) => ({ key, settled, url, WebSocket }) => {
       send({ type: "actions", number: ++number, since: state.seq, actions: [action] })
       assert.deepEqual((await read(({ type }) => type === "results")).results, [{ status: "applied" }])
     }
-    const leave = () => (send({ type: "leave" }), read(({ type }) => type === "end"))
+    const leave = () => {
+      send({ type: "leave" })
+      return read(({ type }) => type === "end")
+    }
     return { leave, move, room: state.room, seat: state.seat }
   }, ({ room }) => room)
   return [

@@ -13,7 +13,7 @@ import { root } from "../process/commands.ts"
 import { projectWith } from "../process/gameFile.ts"
 import { Run, run } from "../process/nodes.ts"
 import { findChromium } from "./chromium.ts"
-import { configure, entered, press, serveStatic, startBrowser, startGame, timeouts } from "./tabs.ts"
+import { configure, entered, paired, press, serveStatic, startBrowser, startGame, timeouts } from "./tabs.ts"
 
 const read = (path: string) => readFileSync(join(root, path), "utf8")
 const blocks = (path: string, language: string) =>
@@ -48,6 +48,7 @@ describe.skipIf(findChromium() === null)("the documented pages (skipped without 
     const second = await open(link)
     await entered(second.page)
     await shows(second.page, 1)
+    await paired(first.page)
     await first.page.close()
     await pull(second.page, 0)
     assert.deepEqual([...first.errors, ...second.errors], [])

@@ -236,3 +236,21 @@ export const entered = async (page: Page): Promise<void> => {
     }
   )
 }
+
+/** Waits until two tabs of this page's browser have stored that they are the pair. A host that closes before then leaves play waiting. */
+export const paired = (page: Page): Promise<unknown> =>
+  eventually("the pair", async () => {
+    const members = await page.evaluate(async () => {
+      const result = <A>(request: IDBRequest<A>) =>
+        new Promise<A>((done) => request.addEventListener("success", () => done(request.result)))
+      const roles = (await indexedDB.databases()).map(async ({ name }) => {
+        const database = await result(indexedDB.open(name!))
+        const [table] = database.objectStoreNames
+        const membership = await result(database.transaction(table!).objectStore(table!).get("pair"))
+        database.close()
+        return membership?._tag
+      })
+      return (await Promise.all(roles)).filter((role) => role === "paired").length
+    })
+    return members === 2 || null
+  })

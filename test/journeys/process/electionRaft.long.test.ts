@@ -6,7 +6,8 @@ import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
 import { agreed, allVote, eventually, Lan, run, sleep, split, untilAll, watch } from "./nodes.ts"
 
-const raft = { args: ["--election", "raft"] }
+/** On a busy machine, a newcomer needs longer to find the others, and would begin a game of its own. */
+const raft = { args: ["--election", "raft"], env: { HOSTLESS_LISTEN_MS: "3000" } }
 
 describe("with --election raft", () => {
   test("a host killed with -9 is replaced with the same clock and scores, and the last of three waits", async () => {

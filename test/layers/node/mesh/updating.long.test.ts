@@ -3,11 +3,18 @@ import { Effect } from "effect"
 import { assert, describe } from "vitest"
 import * as Room from "../../../../src/core/room/Room.ts"
 import type { AnyGame } from "../../../../src/games/Game.ts"
+import { soaked } from "../../../setup/soak.ts"
 import { advance } from "./cluster.ts"
 import { continues, faulty, orders, rollOut, test, v1, v2, v3 } from "./updatedMachines.ts"
 
-describe.each(["bully", "quorum", "raft"] as const)("an update with %s", (mode) => {
-  for (const order of mode === "bully" ? orders : [orders[0], orders[mode === "raft" ? 3 : 5]]) {
+const modes = ["bully", "quorum", "raft"] as const
+
+describe.each(modes)("an update with %s", (mode) => {
+  /** Each mode takes another of the variants, and the soak tries them all. */
+  const variants = <A>(all: ReadonlyArray<A>) =>
+    soaked(all.filter((_, at) => at % modes.length === modes.indexOf(mode)), all)
+
+  for (const order of variants(orders)) {
     test(`continues from the last node to restart, in the order ${order}`, mode, function*(all) {
       const [first, second, last] = order.map((at) => all[at]) as typeof all
       yield* rollOut([first], v3)
@@ -27,7 +34,7 @@ describe.each(["bully", "quorum", "raft"] as const)("an update with %s", (mode) 
     yield* continues(all, newest)
   })
 
-  for (const crashed of [0, 1, 2]) {
+  for (const crashed of variants([0, 1, 2])) {
     test(
       `takes the match from the others if node ${crashed + 1} had crashed, though it starts first`,
       mode,
@@ -42,7 +49,7 @@ describe.each(["bully", "quorum", "raft"] as const)("an update with %s", (mode) 
     )
   }
 
-  for (const [order, corrected] of [[orders[0], v2], [orders[5], v2], [orders[1], v3]] as const) {
+  for (const [order, corrected] of variants([[orders[0], v2], [orders[5], v2], [orders[1], v3]] as const)) {
     test(
       `continues from the newest log when version ${corrected.version} corrects it, in the order ${order}`,
       mode,

@@ -7,6 +7,7 @@ import { Playback } from "../../core/diagnosis/replay/Playback.ts"
 import type { Sequel } from "../../core/diagnosis/replay/Sequel.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { isShowing, showingPrefix } from "../../protocol/RoomName.ts"
+import type { OwnView } from "../../protocol/View.ts"
 import { ActionError, SeatError, type ShownView } from "../../services/clients/GameClient.ts"
 import { Replays, type ReplaysService } from "../../services/clients/Replays.ts"
 import { type Served, ServedClient, type ServedSeat } from "../../services/clients/ServedClient.ts"
@@ -94,9 +95,25 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
       return Effect.addFinalizer(() => Effect.sync(() => stage.listeners.delete(listener)))
     }).pipe(Effect.uninterruptible)
 
+  /** In a game with secrets, a player's acknowledgements travel in their own part of the view. */
+  const withBranches = (ownIn: (shown: ShownView) => OwnView | null): typeof ownIn => {
+    let last: OwnView | null = null
+    return (shown) => {
+      const { acks, room } = shown.view
+      if (!isShowing(room)) return ownIn(shown)
+      const seat = stages.get(room)?.playback.sequel?.seat
+      const ack = seat === undefined ? undefined : acks[seat]
+      if (seat === undefined || ack === undefined) return null
+      if (last?.seat !== seat || last.ack !== ack) last = { seat, ack, privateView: null }
+      return last
+    }
+  }
+
+  const { viewer } = live
   const client: Served = {
     ...live,
     follow,
+    viewer: viewer && ((token, renewal) => withBranches(viewer(token, renewal))),
     watch: (room) =>
       isShowing(room)
         ? Stream.asyncPush((emit) => follow(room, (shown) => emit.single(shown)), {

@@ -12,7 +12,7 @@ describe.skipIf(findChromium() === null)("Pong on servers", () => {
   const { open } = browsing({ webgl: false })
 
   it("calls the host by its name, and offers a bot and one count of wins after the opponent has left", async () => {
-    const nodes = await new Lan().startAll(2, { command: ["serve", "pong"], env: relaxed() })
+    const nodes = await new Lan().startAll(2, { command: ["serve", "pong", "--no-preempt"], env: relaxed() })
     const { host, others: [follower] } = split(nodes, await untilAll("one host", nodes, agreed))
     const { page: ada } = await open(follower!.page)
     const { page: bo } = await open(host.page)

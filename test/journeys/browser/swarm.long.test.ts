@@ -87,7 +87,7 @@ describe.skipIf(findChromium() === null)("the swarm template (skipped without Ch
     const project = script("swarm", copyTemplate("swarm"))
     // In so small a sea, the first player's huge shoal reaches everywhere.
     edit(join(project, "physics.ts"), /size: \d+,\s+plankton: \d+,\s+jellies: \d+/, "size: 40, plankton: 1, jellies: 0")
-    edit(join(project, "game.ts"), "random, seat))", "random, seat, seat === 1 ? 500 : 10))")
+    edit(join(project, "game.ts"), "(1 + seat), seat))", "(1 + seat), seat, seat === 1 ? 500 : 10))")
     const open = await serve(project)
     const [ada, bo] = [await open({ colorScheme: "dark" }), await open({ hasTouch: true, isMobile: true })]
     await sitDown(ada, "Ada")

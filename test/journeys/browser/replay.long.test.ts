@@ -42,7 +42,7 @@ describe.skipIf(findChromium() === null)("a replay", () => {
         dispatchEvent(new DragEvent("drop", { dataTransfer }))
       }, [...bytes])
     await drop([1, 2, 3])
-    await page.getByText("The file is not a replay").waitFor()
+    await page.getByText("The file is not a peer's replay").waitFor()
     await drop(fileOf(1))
     await until(page, ({ view }) => Object.keys(view!.seats).length === 1)
   })

@@ -12,17 +12,17 @@ import { compile, install, makeProject } from "./packedProject.ts"
 const failingNode = `
 import { NodeRuntime } from "@effect/platform-node"
 import { Console, Effect } from "effect"
+import { game } from "hostless/games"
 import { BotsPlaying, LanNode } from "hostless/layers"
 import { mainRoom } from "hostless/protocol"
 import { WebGateway } from "hostless/services"
 import { Taps } from "./own-game.js"
-const step = (...given) => {
-  const next = Taps.step(...given)
-  if (Object.values(Taps.view(next)).some((count) => count > 99)) throw new RangeError("Nobody taps so often.")
-  return next
+const step = (taps, ...more) => {
+  Taps.definition.step(taps, ...more)
+  if (Object.values(taps).some((count) => count > 99)) throw new RangeError("Nobody taps so often.")
 }
 const [address, port, bots] = process.argv.slice(2)
-const options = { game: { ...Taps, step }, address, discoveryPort: Number(port), httpPort: 0 }
+const options = { game: game({ ...Taps.definition, step }), address, discoveryPort: Number(port), httpPort: 0 }
 const bot = BotsPlaying.play({ room: mainRoom, profile: { name: "Bo", color: "#3f9bdc" } })
 const program = Effect.gen(function*() {
   yield* Console.log((yield* WebGateway).page)

@@ -37,6 +37,7 @@ it.for([
       assert.isBelow(bytesPerHour, 1e6 * defaults.roomMegabytes / 4, "the quota must also carry a faster game")
 
       for (const replica of classroom.replicas) replica.crash()
+      await classroom.choose()
       await classroom.settle(3)
       await world.sleep(6_000)
       await classroom.act()

@@ -73,7 +73,7 @@ describe.skipIf(!hasPostgres)("correspondence chess in Express (needs PostgreSQL
     await page.close()
     await eventually(
       "Bo's turn",
-      async () => (await call("bo", "GET /matches")).rooms[0]?.players[1].summary?.yourTurn || null
+      async () => (await call("bo", "GET /matches")).rooms[0]?.players[1].hasTurn || null
     )
     expect((await call("bo", `GET /matches/${id}`)).view.moves).toEqual(["f3"])
 

@@ -197,6 +197,9 @@ export const startBrowser = async (
       errors,
       quit,
       setHidden: async (isHidden) => {
+        // Playwright keeps every page visible, and only its own session can end that.
+        const { _client } = Reflect.get(page, "_connection").toImpl(page).delegate._mainFrameSession
+        await _client.send("Emulation.setFocusEmulationEnabled", { enabled: false })
         const { windowId } = await control.send("Browser.getWindowForTarget", { targetId })
         const bounds = { windowState: isHidden ? "minimized" : "normal" } as const
         await control.send("Browser.setWindowBounds", { windowId, bounds })

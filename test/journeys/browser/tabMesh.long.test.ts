@@ -18,7 +18,7 @@ import {
   startPlayers,
   until
 } from "./ledger.ts"
-import { serveStatic, type Tab } from "./tabs.ts"
+import { paired, serveStatic, type Tab } from "./tabs.ts"
 
 /** WebRTC needs no mDNS, and may use loopback, which Firefox allows only to pages that may use the microphone. */
 const onHaltback = {
@@ -89,6 +89,7 @@ describe.skipIf(findChromium() === null)("separate browsers (skipped without Chr
     assert.equal(await hostOf([founder, guest]), founder)
     // Its last views must be checked too.
     await founder.tab.page.evaluate("globalThis.viewsPerLog = 1")
+    await paired(founder.tab.page, 1)
     await closeHost([founder, guest])
 
     const returned = await inFirefox(link)

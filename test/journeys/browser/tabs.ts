@@ -240,8 +240,8 @@ export const entered = async (page: Page): Promise<void> => {
   )
 }
 
-/** Waits until two tabs of this page's browser have stored that they are the pair. A host that closes before then leaves play waiting. */
-export const paired = (page: Page): Promise<unknown> =>
+/** Waits until this many tabs of the page's browser have stored that they are in the pair. A host that closes sooner leaves play waiting. */
+export const paired = (page: Page, count = 2): Promise<unknown> =>
   eventually("the pair", async () => {
     const members = await page.evaluate(async () => {
       const result = <A>(request: IDBRequest<A>) =>
@@ -255,5 +255,5 @@ export const paired = (page: Page): Promise<unknown> =>
       })
       return (await Promise.all(roles)).filter((role) => role === "paired").length
     })
-    return members === 2 || null
+    return members === count || null
   })

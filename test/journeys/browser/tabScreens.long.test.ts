@@ -86,7 +86,7 @@ describe.skipIf(findChromium() === null)("a static site's screens (skipped witho
     await show(guest, "unreachable")
   })
 
-  test("an app gets a notice when a player cannot connect, and the routes in its invitation", async () => {
+  test("an app's invitation shows the routes, and why a player cannot connect", async () => {
     const app = temporaryDirectory()
     const contents = `import { connect } from "./src/browser/client/index.ts"
       import { Gather } from "./src/entries/games.ts"
@@ -99,11 +99,9 @@ describe.skipIf(findChromium() === null)("a static site's screens (skipped witho
     await open(link)
     const { page: guest } = await open(link, walled)
     await guest.locator("dialog [data-diagnosis=no-stun]").waitFor()
-    const notice = page.locator(".notice [data-diagnosis=no-stun]")
-    await notice.waitFor()
-    await press(page, "Close")
-    await notice.waitFor({ state: "detached" })
     await press(page, "Invite")
+    await page.locator("dialog [data-diagnosis=no-stun]").waitFor()
+    assert.equal(await page.locator(".notice [data-diagnosis]").count(), 0, "the notice is for a tab's own problems")
     await page.getByText("Connection details").click()
     await page.locator("li[data-route=direct]", { hasText: /\d ms/ }).waitFor()
   })

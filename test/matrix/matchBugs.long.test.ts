@@ -51,8 +51,8 @@ describe.each(Object.entries({ "throws": failures.throws, "makes the state inval
           await running.killHost("setup")
           await world.sleep(8_000)
           await players[0]!.moves.note!(5)
-          // A room whose match could not begin has no view.
-          assert.deepEqual(players.map(({ view }) => (view as View | null)?.notes), [[0, 5], undefined, undefined, [3]])
+          // A room whose `setup` has failed has no view.
+          assert.deepEqual(players.map(({ view }) => (view as View | null)?.notes), [[0, 5], [1], undefined, [3]])
           assert.deepEqual(
             players.map((player) => (player as ConnectedRoom).lobby),
             rooms.map((_, note) => ({ notes: [note] }))

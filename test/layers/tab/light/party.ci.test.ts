@@ -99,6 +99,7 @@ describe("a party with light clients", () => {
           target.reopen()
           await isRefused(c, target)
           assert.equal(target.room, null)
+          await c.choose()
           await c.settle(2)
           await c.act()
           await c.check({ mayLose: true })
@@ -169,7 +170,7 @@ describe("a party with light clients", () => {
       const seated = () => c.awake.filter(({ room }) => room!.seat !== null)
       for (const next of ["P2,P3", "P1,P3", "P1,P2"]) {
         for (const { room } of seated()) room!.setReady(true)
-        await c.until("the match runs", () => c.host!.room!.match!.stage === "playing")
+        await c.until("the match runs", () => seated().every(({ room }) => room!.match!.stage === "playing"))
         await c.act(seated().slice(0, 1))
         await c.world.sleep(12_000)
         assert.equal(names(seated()), next)

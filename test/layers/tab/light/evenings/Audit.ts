@@ -21,6 +21,8 @@ interface Record {
 export class Audit {
   finding: string | null = null
   private readonly risks = new Risks()
+  /** When a replica last crashed. */
+  private crashedAtMs = -Infinity
   private hostedAtMs = 0
   private readonly records = new Map<Player, Record>()
   private readonly firstShownMs = new Map<number, number>()
@@ -59,6 +61,14 @@ export class Audit {
     const { pupils, world } = this.classroom
     world.log(`FINDING ${promise}: ${detail}\n${pupils.join("\n")}`)
     this.finding = `${promise}: ${detail} (at ${(world.nowMs / 1000).toFixed(1)} s)`
+  }
+
+  /** Call this just before a tab crashes. */
+  crashing({ role }: Player) {
+    if (role !== "replica") return
+    const { nowMs } = this.classroom.world
+    if (nowMs - this.crashedAtMs < 1_000) this.risks.diedTogether()
+    this.crashedAtMs = nowMs
   }
 
   /** Call this just before a tab closes, crashes or freezes. */

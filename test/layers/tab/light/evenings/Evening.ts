@@ -35,6 +35,7 @@ export class Evening {
 
   stop(player: Player, how: "close" | "crash" | "freeze" | "reopen") {
     if (player.role === "replica") this.causes++
+    if (how === "crash") this.audit.crashing(player)
     this.audit.stopping(player)
     player[how]()
   }

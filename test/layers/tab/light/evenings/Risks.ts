@@ -1,4 +1,4 @@
-/** The losses that docs/guarantees.md allows between tabs. Only a player's choice excuses one, and only of play that it can reach. */
+/** The losses that docs/guarantees.md allows between tabs. Only a player's choice excuses that of a move, and only if it can reach it. */
 
 /** Light clients get checkpoints in turn, so each of them may put the rest this much further behind. */
 const turnMs = 500
@@ -15,6 +15,11 @@ export class Risks {
   /** A player continues without the others. Either side may lose what followed that player's copy, until they meet. */
   chose(playedAtMs: number, tabs: number) {
     this.all.push({ fromMs: playedAtMs - tabs * turnMs, toMs: Infinity })
+  }
+
+  /** Two replicas die together. If they were the pair, the last second of plain ticks may be lost, but no move. */
+  diedTogether() {
+    this.all.push({ fromMs: Infinity, toMs: Infinity })
   }
 
   /** Everybody has played under one host for a while. */

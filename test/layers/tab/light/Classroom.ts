@@ -128,7 +128,7 @@ export class Classroom<G extends AnyGame = typeof ledgerGame> {
     await this.settle()
     const isAnswered = ({ notes }: Pupil<G>) => notes.every(({ state }) => state !== "pending")
     await this.until("every action is answered", () => this.awake.every(isAnswered))
-    const ledgers = () => this.awake.map(({ room }) => (room!.view as Ledger).notes)
+    const ledgers = () => this.awake.map(({ room }) => (room!.view as Ledger | null)?.notes ?? [])
     await this.until("all see the same ledger", () => new Set(ledgers().map(String)).size === 1)
     const written = new Set(ledgers()[0])
     assert.equal(written.size, ledgers()[0]!.length, "The ledger has a note twice.")

@@ -51,7 +51,8 @@ for (const [name, game] of Object.entries<AnyGame>(games)) {
       expect(c.pupils.filter(({ room }) => room!.frame().waiting)).toEqual([])
       expect(rate(/>P\d (?!flow control)/)).toBeLessThan(isCommitted ? 45 : 37)
       expect(rate(/flow control/)).toBeLessThan(5)
-      expect(rate(/port/)).toBeLessThan(110)
+      // Every tab of a committed game is a replica, whose Worker also checks that its page is not blocked.
+      expect(rate(/port/)).toBeLessThan(isCommitted ? 126 : 110)
       expect(rate(/wake-up/)).toBeLessThan(100)
     }))
 

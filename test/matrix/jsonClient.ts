@@ -4,6 +4,7 @@ import assert from "node:assert/strict"
 import { applyPatch } from "rfc6902"
 import { sourceOf } from "../../src/core/network/admission/Source.ts"
 import { JsonPlayer } from "../../src/layers/clients/json/JsonPlayer.ts"
+import { TimeSlices } from "../../src/layers/clients/json/TimeSlices.ts"
 import { JsonMessage, type State } from "../../src/protocol/JsonSession.ts"
 import type { World } from "../layers/tab/evenings/World.ts"
 import { isGateway } from "./harness/Driver.ts"
@@ -119,8 +120,9 @@ export class JsonClient {
     }
     server.onExit.add(killed)
     const failed = (thrown: unknown) => world.log(`Node stopped: ${(thrown as Error).stack}`)
+    const { clock } = server.thread
     const player: JsonPlayer = new JsonPlayer(
-      { sessions: server.screens, game: running.release.game, clock: server.thread.clock, failed },
+      { sessions: server.screens, game: running.release.game, clock, slices: new TimeSlices(clock), failed },
       {
         isOpen: () => isServerOpen,
         bufferedBytes: () => 0,

@@ -37,11 +37,13 @@ import type { SessionsService } from "../../../services/clients/Sessions.ts"
 import { messagesAtOnce, messagesPerSecond } from "../sessions/ClientSession.ts"
 import { JsonStates, readTicket } from "./JsonStates.ts"
 import { type JsonSocket, JsonWire } from "./JsonWire.ts"
+import type { TimeSlices } from "./TimeSlices.ts"
 
 export interface JsonNode {
   readonly sessions: SessionsService
   readonly game: AnyGame
   readonly clock: Clock
+  readonly slices: TimeSlices
   /** Receives an exception of this module, after which the connection is closed. */
   readonly failed: (thrown: unknown) => void
 }
@@ -172,10 +174,12 @@ export class JsonPlayer {
   }
 
   private readonly soon = (task: () => unknown): void => {
-    Promise.resolve().then(task).catch((thrown: unknown) => {
-      this.node.failed(thrown)
-      this.move()
-    })
+    this.node.slices.add(() =>
+      void new Promise((done) => done(task())).catch((thrown: unknown) => {
+        this.node.failed(thrown)
+        this.move()
+      })
+    )
   }
 
   /** The `ClientSession` counts it, and disconnects a client that sends too many. */

@@ -23,6 +23,7 @@ import { ClusterMembers } from "../../../services/network/ClusterMembers.ts"
 import { background, runner } from "../../../services/node/Supervisor.ts"
 import type { JsonNode, JsonPlayer } from "../../clients/json/JsonPlayer.ts"
 import type { JsonSocket } from "../../clients/json/JsonWire.ts"
+import { TimeSlices } from "../../clients/json/TimeSlices.ts"
 import { atOnce } from "../../clients/sessions/ClientSession.ts"
 import { PageStore } from "../../clients/sessions/PageStore.ts"
 import * as Guarded from "../../network/sockets/Guarded.ts"
@@ -171,6 +172,7 @@ const make = Effect.gen(function*() {
     ws.on("close", session.gone)
   }
 
+  const slices = new TimeSlices(clock)
   const serveJson = (Player: typeof JsonPlayer, node: JsonNode, version: string): Serve => (ws, visitor, shared) => {
     const end: JsonSocket["end"] = (why) => shared.isOpen() ? close(ws, why) : undefined
     const write: JsonSocket["write"] = (bytes, fin) => ws.send(bytes, { binary: false, fin })
@@ -187,7 +189,7 @@ const make = Effect.gen(function*() {
     if (version === null) return accept(request, duplex, head, serveBinary(duplex))
     // Most nodes never need it.
     import("../../clients/json/JsonPlayer.ts").then(({ JsonPlayer }) =>
-      accept(request, duplex, head, serveJson(JsonPlayer, { sessions, game, clock, failed }, version))
+      accept(request, duplex, head, serveJson(JsonPlayer, { sessions, game, clock, slices, failed }, version))
     ).catch((thrown: unknown) => {
       failed(thrown)
       duplex.destroy()

@@ -217,7 +217,9 @@ export const layer = Layer.scoped(
     const advance: (input: Bully.Input) => Effect.Effect<unknown> = Effect.fnUntraced(function*(input: Bully.Input) {
       const health = yield* healthOf(detector, woken.isRecent())
       const now = Monotonic.nowMs(clock)
-      const result = step(state, input, { now, weight: weigh(), ...health, ...lightClients })
+      // A pair that was asleep has not played since the split, however many it has on its side.
+      const weight = pairing !== null && woken.mayBeReplaced() ? { ...weigh(), seated: false } : weigh()
+      const result = step(state, input, { now, weight, ...health, ...lightClients })
       state = result.state
       check("bully", invariants, state)
       for (const output of result.outputs) {

@@ -11,6 +11,9 @@ export class HeldBack extends Context.Reference<HeldBack>()("hostless/HeldBack",
   defaultValue: (): (peers: ReadonlyMap<PeerId, PeerHealth>) => boolean => () => false
 }) {}
 
+/** No player is offered to continue without a node that has been silent for less than this. */
+const choiceMs = 3_000
+
 /**
  * Over the internet, a node that has slept for so long that its peers have dropped it needs seconds to link again. It
  * must not play alone meanwhile. Call `stalled` after each stall.
@@ -21,12 +24,19 @@ export const waking = Effect.gen(function*() {
   const clock = yield* Effect.clock
   const sleptMs = (): number => clock.unsafeCurrentTimeMillis() - ranMs()
   let sleptBeforeMs = sleptMs()
-  let untilMs = -Infinity
+  let last = { sleptMs: 0, untilMs: -Infinity }
+  const wokeAfter = (ms: number): boolean => last.sleptMs >= ms && ranMs() < last.untilMs
   return {
     stalled: Effect.sync(() => {
-      if (isInternet === true && sleptMs() - sleptBeforeMs >= abandonAfterMs) untilMs = ranMs() + waitMs
+      const ms = sleptMs() - sleptBeforeMs
+      // A short stall does not erase the sleep before it.
+      if (isInternet === true && ms >= choiceMs) {
+        last = { sleptMs: Math.max(ms, wokeAfter(0) ? last.sleptMs : 0), untilMs: ranMs() + waitMs }
+      }
       sleptBeforeMs = sleptMs()
     }),
-    isRecent: (): boolean => ranMs() < untilMs
+    isRecent: (): boolean => wokeAfter(abandonAfterMs),
+    /** Whether it has just slept for long enough that others may have chosen to continue without it. */
+    mayBeReplaced: (): boolean => wokeAfter(choiceMs)
   }
 })

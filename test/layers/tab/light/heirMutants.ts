@@ -22,6 +22,12 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     caughtBy: /^Confirmed notes are lost|was not told/
   },
   {
+    lacks: "the yielding of a pair that was asleep",
+    edits: [edit("layers/consensus/election/BullyDriver.ts", "woken.mayBeReplaced()", "false")],
+    scenario: "the replicas wake while their clients play on",
+    caughtBy: /^Confirmed notes are lost/
+  },
+  {
     lacks: "counting light clients when a split heals",
     edits: [edit("core/election/bully/Healing.ts", "moment.lightClientsAt?.(node) ?? 0", "0")],
     scenario: "a split heals between equal numbers of replicas",

@@ -21,7 +21,9 @@ test.each(chapters.filter(({ steps }) => steps.length > 0))("$name quotes only w
     const height = heightFor(marks, tape, outlook, phone) ?? 0
     return [desktop, { ...phone, height }].flatMap((sheet) => {
       const diagram = new Diagram(tape.recording, outlook, sheet)
-      return marks.filter((mark) => !diagram.shows(mark)).map((mark) => `step ${at + 1} at ${sheet.width} px: ${mark}`)
+      return marks.filter((mark) => diagram.yOf(mark) === null).map((mark) =>
+        `step ${at + 1} at ${sheet.width} px: ${mark}`
+      )
     })
   })
   assert.equal(missing.join("; "), "")

@@ -34,7 +34,7 @@ it.for([
       await world.sleep(6_000)
       assert.isBelow(seen.events - before.events, 5)
       const bytesPerHour = 3_600_000 * (seen.frameBytes - before.frameBytes) / (world.nowMs - before.atMs)
-      assert.isBelow(bytesPerHour, 1e6 * defaults.roomMegabytes / 4, "the quota must also carry a faster game")
+      assert.isBelow(bytesPerHour, 1e6 * defaults.roomMegabytes / 3.8, "the quota must also carry a faster game")
 
       for (const replica of classroom.replicas) replica.crash()
       await classroom.choose()

@@ -2,7 +2,15 @@ import { describe, expect, it } from "vitest"
 import { type AnyGame, type Context, move, Schema } from "../../../../src/entries/games.ts"
 import { slow } from "../../../setup/slow.ts"
 import { census, type Rates } from "./Census.ts"
-import { type Classroom, inClassroom, type Ledger, ledgerGame, ledgerWith, type Setting } from "./Classroom.ts"
+import {
+  type Classroom,
+  inClassroom,
+  type Ledger,
+  ledgerGame,
+  ledgerWith,
+  restless,
+  type Setting
+} from "./Classroom.ts"
 
 const games = {
   "a step that changes nothing": ledgerGame,
@@ -150,7 +158,8 @@ describe.each([["idle", ledgerGame], ["playing", moving]])("%s tabs whose direct
       `keep their host through ${isMeet ? "hostless meet" : "a player"}`,
       () =>
         inParty(3, { game, isMeet }, async ({ alarms, c }) => {
-          c.cut([c.pupils[0]!], [c.pupils[1]!])
+          // A route through a player can take longer to open than the host's partner waits.
+          c.cut([c.pupils[0]!], [c.pupils[isMeet ? 1 : 2]!])
           await c.world.sleep(3_000)
           expect(alarms.filter((line) => isMeet || line.includes("host changed"))).toEqual([])
           await c.act()
@@ -158,6 +167,18 @@ describe.each([["idle", ledgerGame], ["playing", moving]])("%s tabs whose direct
     )
   }
 })
+
+slow(it)(
+  "a pair whose direct route fails loses nothing if only a player can relay",
+  () =>
+    inParty(3, { game: ledgerWith(restless) }, async ({ c }) => {
+      await c.act()
+      c.cut([c.pupils[0]!], [c.pupils[1]!])
+      await c.world.sleep(3_000)
+      await c.act()
+      await c.check()
+    })
+)
 
 it("in real-time play, traffic replaces most heartbeats and a silent host is replaced as fast as ever", () =>
   inParty(3, { game: moving }, async ({ c, count }) => {

@@ -55,6 +55,7 @@ for (const [release, how, order] of releases.flatMap((one) => returns.map((rest)
         const { lights, replicas, world } = classroom
         await world.sleep(5_000)
         for (const replica of replicas) replica.crash()
+        await classroom.choose()
         await classroom.settle(lights.length)
         await classroom.act()
         for (const replica of replicas) replica.reopen()

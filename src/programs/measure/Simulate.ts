@@ -299,7 +299,11 @@ const run = (
     if (resume !== null && early.size === 0) yield* Totals.save(resume, totals)
 
     const first = totals.findings[0]
-    const explained = first === undefined || first.shrunk ? null : yield* explain(workers[0]!, first.seed)
+    const explained = first === undefined || first.shrunk ? null : yield* Effect.zipRight(
+      // Shrinking can take minutes.
+      Console.error(`Seed ${first.seed} breaks a promise. Looking for the fewest faults that cause it.`),
+      explain(workers[0]!, first.seed)
+    )
     const neverFired = Totals.clusterRuns(totals) >= (setup.every ? 1 : coverageRunsMin) && setup.only === null
       ? setup.kinds.filter((kind) => (totals.fired[kind] ?? 0) === 0)
       : []

@@ -11,7 +11,7 @@ import { writerOf } from "../../../upgrade/FormerRules.ts"
 import { upgradeRoom } from "../../../upgrade/Room.ts"
 import { gapIn, isLegacyRecord } from "../../../upgrade/RunnerRows.ts"
 import { shapeOf, versionOf } from "../Ring.ts"
-import { hasMoved, lastRecord, restore } from "./RoomJournal.ts"
+import { hasMoved, lastRecord, parsed, restore } from "./RoomJournal.ts"
 import type { RunnerContext } from "./RunnerContext.ts"
 
 /** One group's rows of a name. */
@@ -37,7 +37,8 @@ export const read = (
   rows: ReadonlyArray<JournalRow>
 ): Namesake | undefined => {
   if (rows.length === 0) return undefined
-  const record = lastRecord(rows)
+  const decoded = parsed(rows)
+  const record = lastRecord(rows, decoded)
   const version = versionOf(group)
   const isLegacy = isLegacyRecord(record)
   const found = { group, last: rows.at(-1)!, isMoved: hasMoved(rows), isLegacy }
@@ -46,7 +47,7 @@ export const read = (
   const state = upgradeRoom(record, game, known)
   const writer = writerOf(game, record, version) as AnyGame | null
   if (!found.isMoved && writer !== null && mayRun(writer === game ? rules : rulesOf(writer), state)) {
-    const loaded = restore(writer, rows)
+    const loaded = restore(writer, rows, decoded)
     return loaded._tag === "ready"
       ? { ...found, state: upgradeRoom(loaded.state, game, known), problem: null }
       : { ...found, state, problem: loaded._tag === "blocked" ? loaded.reason : null }

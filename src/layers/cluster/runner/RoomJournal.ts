@@ -44,7 +44,9 @@ const replayed = (game: AnyGame, state: RoomState, event: Event): RoomState => {
 const isDifference = ({ bytes }: JournalRow): boolean => bytes[0] === formatMsgpack
 
 /** The room's last record as it was stored and the rows of events after it, or why there is none. */
-const parsed = (rows: ReadonlyArray<JournalRow>): readonly [RoomState, ReadonlyArray<JournalRow>] | string => {
+type Parsed = readonly [RoomState, ReadonlyArray<JournalRow>] | string
+
+export const parsed = (rows: ReadonlyArray<JournalRow>): Parsed => {
   const at = rows.findLastIndex(({ isSnapshot }) => isSnapshot)
   const snapshot = rows[at]
   if (snapshot === undefined) return "its snapshot is missing"
@@ -58,15 +60,12 @@ const parsed = (rows: ReadonlyArray<JournalRow>): readonly [RoomState, ReadonlyA
 }
 
 /** The room's last record as it was stored, or why there is none. */
-export const lastRecord = (rows: ReadonlyArray<JournalRow>): RoomState | string => {
-  const found = parsed(rows)
-  return typeof found === "string" ? found : found[0]
-}
+export const lastRecord = (rows: ReadonlyArray<JournalRow>, found: Parsed = parsed(rows)): RoomState | string =>
+  typeof found === "string" ? found : found[0]
 
 /** Rebuilds a room from its last record and the consecutive events after it. The game must have ordered them. */
-export const restore = (game: AnyGame, rows: ReadonlyArray<JournalRow>): Loaded => {
+export const restore = (game: AnyGame, rows: ReadonlyArray<JournalRow>, found: Parsed = parsed(rows)): Loaded => {
   if (rows.length === 0) return { _tag: "absent" }
-  const found = parsed(rows)
   if (typeof found === "string") return blocked(found)
   const [state, rest] = found
   const snapshot = load(game, state)

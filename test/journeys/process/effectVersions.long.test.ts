@@ -146,7 +146,7 @@ describe.each(Object.keys(managers))("with %s", { timeout: 600_000 }, (manager) 
   test("an app on Effect 3 shares its copy", async () => {
     const project = await install(manager, { "effect": "3", "@effect/platform-node": "0.108" })
     for (const name of ["effect", "@effect/platform-node"]) {
-      assert.equal(moduleOf(project, "hostless", name), moduleOf(project, name))
+      assert.equal(moduleOf(project, "hostless/layers", name), moduleOf(project, name))
     }
   })
 

@@ -103,4 +103,11 @@ describe("UsedEpochs", () => {
     first.hearCards([cardOf(2, { position, usedEpoch: second.beyond(position) })])
     assert.isAbove(second.floorFrom(position)(true), floorOfFirst(true) + 1)
   })
+
+  it("a former replica that returns starts above the epochs that the cards announce", () => {
+    const [returned, position] = [new UsedEpochs(), { reign: reignOf(3), events: 9 }]
+    const floor = returned.floorFrom(position)
+    returned.hearCards([cardOf(1, { position, usedEpoch: 35 })])
+    assert.equal(floor(false), 35)
+  })
 })

@@ -50,3 +50,9 @@ it("only the latest rooms stay in localStorage", () => {
   for (let room = 0; room < lastingMax + 5; room++) newTab(local, `${room}`).write(at(5, [1, 1]))
   assert.deepEqual([local.length, newTab(local, "4").read(), newTab(local, "5").read()?.seq], [lastingMax + 1, null, 5])
 })
+
+it("reports a loss that the last session had not shown yet, although the view continues its play", () => {
+  const played = at(50, [1, 1])
+  assert.isNull(lostTicks(played, at(70, [1, 1])))
+  assert.equal(lostTicks({ ...played, unreportedTicks: 12 }, at(70, [1, 1])), 12)
+})

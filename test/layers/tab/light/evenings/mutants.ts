@@ -6,27 +6,15 @@ const scenario = "all replicas crash right after some actions"
 
 export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
-    lacks: "leaving out the epochs of a dead successor",
-    edits: [edit("core/tab/checkpoints/UsedEpochs.ts", "announced : 0, this.highest)", "announced : 0)")],
-    scenario: "the successor crashes at once, and a former replica continues",
-    caughtBy: /^kept:/
-  },
-  {
     lacks: "storing the position at once after a move",
     edits: [edit("core/client/session/PositionWriter.ts", "this.mayShowMove(latest, shown)", "false")],
     scenario: "a page crashes with the replicas, just after another player's move",
     caughtBy: /^told:/
   },
   {
-    lacks: "storing that a notice is owed",
-    edits: [edit("core/client/session/Positions.ts", "?? played.unreportedTicks", "")],
-    scenario: "the successor shows a move and crashes before its notice, and the first history returns",
-    caughtBy: /^told:/
-  },
-  {
     lacks: "a new checkpoint after a move",
     edits: [edit("core/tab/checkpoints/Rota.ts", "this.lacks.set(client, change)", "")],
-    scenario,
+    scenario: "all replicas crash a while after some actions",
     caughtBy: /^kept:/
   },
   {
@@ -38,7 +26,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "a light client's own promotion",
     edits: [edit("layers/tab/Roles.ts", "return start()", "return")],
-    scenario,
+    scenario: "all replicas crash a while after some actions",
     caughtBy: /^playable:/
   },
   {

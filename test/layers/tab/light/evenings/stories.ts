@@ -71,6 +71,16 @@ export const stories = {
     for (let round = 0; round < 2; round++) await classroom.act()
     for (const replica of classroom.replicas) evening.stop(replica, "crash")
     await evening.takeover()
+  },
+  "all replicas crash a while after some actions": async (evening) => {
+    const { audit, classroom } = evening
+    await gather(evening)
+    await classroom.act()
+    await classroom.world.sleep(5_000)
+    for (const replica of classroom.replicas) evening.stop(replica, "crash")
+    await evening.takeover()
+    if (classroom.host === undefined) audit.fail("playable", "no light client can continue the match")
+    await classroom.world.sleep(5_000)
   }
 } satisfies Record<string, Story>
 

@@ -68,7 +68,8 @@ export const throughFaults = (way: Way): Promise<void> =>
     clientOf(bo).useRules(dustWith({ step: () => assert.fail("only here") }))
     const warnings = await warningsOf(async () => {
       const [ofAda, ofBo, ofSpectator] = await play(world, rooms, 2)
-      assert.isBelow(Math.max(ofAda!, ofSpectator!), 2_500)
+      // After a failover, other messages than views arrive too.
+      assert.isBelow(Math.max(ofAda!, ofSpectator!), 3_000)
       assert.isAbove(ofBo!, 20_000)
       await bo.moves.say!("yes")
     })

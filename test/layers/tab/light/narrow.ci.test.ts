@@ -36,11 +36,12 @@ it("a replica that falls behind loses its light clients, and then its role", () 
     const { world } = classroom
     await classroom.join(7)
     await world.sleep(10_000)
-    const nodeOf = ({ room }: typeof classroom.pupils[number]) => room!.connection.node
     // The second replica is the partner, for which the host would wait.
-    const slow = classroom.replicas.findLast((one) =>
-      !one.isHost && classroom.lights.some(({ room }) => room!.connection.servedBy === nodeOf(one))
-    )!
+    const slow = classroom.replicas[2]!
+    while (!classroom.lights.some(({ room }) => room!.connection.servedBy === slow.room!.connection.node)) {
+      await classroom.join(1)
+      await world.sleep(10_000)
+    }
     const freshness = new Freshness(world)
     const others = classroom.pupils.filter((one) => one !== slow).map(({ room }) => freshness.watch(room!))
     slow.tab.narrow(50)

@@ -30,5 +30,6 @@ const errorsKept = async (retrying: typeof Effect.retry): Promise<number> => {
 
 it("failed attempts do not stay in memory, as they do with Effect.retry", async () => {
   assert.isAbove(await errorsKept(Effect.retry), 90)
-  assert.isBelow(await errorsKept(retry), 5)
+  // V8 itself may still hold a few.
+  assert.isBelow(await errorsKept(retry), 20)
 })

@@ -134,7 +134,7 @@ const openersOf = {
     "layers/storage/journal/Reading.ts",
     "layers/storage/journal/Recovery.ts"
   ],
-  "Postgres.ts": ["layers/storage/postgres/PageArchivePostgres.ts"],
+  "Postgres.ts": ["layers/storage/postgres/PageArchivePostgres.ts", "layers/storage/postgres/PostgresPlayers.ts"],
   "runners/Majority.ts": ["layers/node/conversion/Conversion.ts"],
   "runners/StorageLog.ts": ["layers/node/conversion/Conversion.ts", "layers/node/conversion/VoterFiles.ts"],
   "RaftGroup.ts": ["layers/consensus/group/RaftGroupStorageKept.ts"],

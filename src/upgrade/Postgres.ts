@@ -9,3 +9,12 @@ export const grantDefaultReads = `
         AND defaclobjtype = 'r' AND defaclrole = own.relowner AND defaclnamespace IN (0, own.relnamespace)
     LOOP EXECUTE format('GRANT SELECT ON hostless_files TO %s', one.role); END LOOP;
   END $$`
+
+/** Gives `hostless_refused`, which 0.7.0 lacks, to the roles that may use `hostless_settled`. */
+export const grantRefusedKeys = `
+  DO $$ DECLARE one record; BEGIN
+    FOR one IN SELECT given.grantee::regrole::text AS role, given.privilege_type AS privilege
+      FROM pg_class AS own, aclexplode(coalesce(own.relacl, acldefault('r', own.relowner))) AS given
+      WHERE own.oid = 'hostless_settled'::regclass AND given.grantee <> 0
+    LOOP EXECUTE format('GRANT %s ON hostless_refused TO %s', one.privilege, one.role); END LOOP;
+  END $$`

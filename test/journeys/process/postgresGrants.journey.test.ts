@@ -1,6 +1,7 @@
 /** Tables that are open to other roles, as after a restore on a managed database. */
 import { Effect, Logger } from "effect"
 import { assert, test } from "vitest"
+import * as PlayerDatabasePostgres from "../../../src/layers/storage/postgres/PlayerDatabasePostgres.ts"
 import * as PostgresDatabase from "../../../src/layers/storage/postgres/PostgresDatabase.ts"
 import { hasPostgres, postgres, session } from "./postgres.ts"
 
@@ -46,3 +47,37 @@ test.skipIf(!hasPostgres)("each start revokes them, or refuses with SQL that hel
   assert.isNull(await start(url))
   assert.deepEqual(await readers(), ["backup"])
 })
+
+const startPlayers = (url: string): Promise<string | null> =>
+  PlayerDatabasePostgres.make(url).pipe(
+    Effect.match({ onSuccess: () => null, onFailure: ({ detail }) => detail }),
+    Effect.scoped,
+    Effect.runPromise
+  )
+
+test.skipIf(!hasPostgres)(
+  "the players' tables gain one that they lack, for the same roles (needs PostgreSQL)",
+  async () => {
+    const { url } = await postgres()
+    const sql = await session(url)
+    const limited = url.replace("ada", "bo")
+    assert.isNull(await startPlayers(url))
+    await sql(`CREATE ROLE anon; CREATE ROLE bo LOGIN PASSWORD 'secret'; REVOKE CREATE ON SCHEMA public FROM PUBLIC;
+    GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA public TO bo; DROP TABLE hostless_refused`)
+
+    await sql(/then start again: (.+)$/.exec((await startPlayers(limited))!)![1]!)
+    assert.isNull(await startPlayers(limited))
+    await sql("REVOKE INSERT ON hostless_refused FROM bo")
+    assert.match((await startPlayers(limited))!, /lacks permission to INSERT on hostless_refused/)
+
+    await sql("DROP TABLE hostless_refused; ALTER DEFAULT PRIVILEGES GRANT ALL ON TABLES TO anon")
+    assert.deepEqual(await Promise.all([startPlayers(url), startPlayers(url)]), [null, null])
+    assert.isNull(await startPlayers(limited))
+    assert.deepEqual(await sql("SELECT has_table_privilege('anon', 'hostless_refused', 'SELECT') AS may"), [{
+      may: false
+    }])
+
+    await sql("DROP TABLE hostless_refused; GRANT CREATE ON SCHEMA public TO bo")
+    assert.isNull(await startPlayers(limited), "a role that does not own the other tables")
+  }
+)

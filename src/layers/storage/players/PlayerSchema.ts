@@ -1,5 +1,9 @@
 /** The players' tables. */
 
+/** The keys whose update was refused. `key` is a hash, as in `hostless_settled`, and no key is in both. */
+export const createRefusedKeys = "CREATE TABLE IF NOT EXISTS hostless_refused "
+  + "(player text NOT NULL, key text NOT NULL, reason text NOT NULL, PRIMARY KEY (player, key))"
+
 /**
  * A player is found by the `digest` of the account's id, because an index keeps stale copies of erased entries. `revision` is
  * random, and changes with every write. One player in 256 `is_sampled`, and ranks far down are estimated from those.
@@ -18,4 +22,5 @@ export const createPlayerTables = `
   );
   CREATE INDEX IF NOT EXISTS hostless_scores_ranked ON hostless_scores (cluster, board, score, player);
   CREATE INDEX IF NOT EXISTS hostless_scores_sampled ON hostless_scores (cluster, board, is_sampled, score) WHERE is_sampled = 1;
-  CREATE TABLE IF NOT EXISTS hostless_settled (player text NOT NULL, key text NOT NULL, PRIMARY KEY (player, key))`
+  CREATE TABLE IF NOT EXISTS hostless_settled (player text NOT NULL, key text NOT NULL, PRIMARY KEY (player, key));
+  ${createRefusedKeys}`

@@ -219,6 +219,7 @@ export class PlayerTables {
       sql`UPDATE hostless_players SET revision = '' WHERE player IN (${players})`,
       sql`DELETE FROM hostless_scores WHERE player IN (${players})`,
       sql`DELETE FROM hostless_settled WHERE player IN (${players})`,
+      sql`DELETE FROM hostless_refused WHERE player IN (${players})`,
       sql`DELETE FROM hostless_players WHERE player IN (${players})`
     ]
   }

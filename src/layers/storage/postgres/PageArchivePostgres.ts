@@ -5,7 +5,7 @@ import { keptDays, PageArchive, PageArchiveError } from "../../../services/http/
 import { grantDefaultReads } from "../../../upgrade/Postgres.ts"
 import { retry } from "../../network/queues/Retry.ts"
 import { answerWithinMs, connector } from "./PostgresConnect.ts"
-import { codeOf, isFromServer, problemOf } from "./PostgresErrors.ts"
+import { codeOf, insufficientPrivilege, isFromServer, problemOf } from "./PostgresErrors.ts"
 import { revokeDefaultGrants } from "./PostgresGrants.ts"
 import { Pool, type Rows } from "./PostgresPool.ts"
 import { resolve } from "./PostgresSettings.ts"
@@ -13,7 +13,6 @@ import { base64, type Statements, withValues } from "./PostgresValues.ts"
 
 const transferWithinMs = 30_000
 const undefinedTable = "42P01"
-const insufficientPrivilege = "42501"
 
 /** The comment marks a table whose grants are settled, so that an administrator's later changes stay. */
 const mark = "COMMENT ON TABLE hostless_files IS 'The files of the pages that hostless serves to players.'"

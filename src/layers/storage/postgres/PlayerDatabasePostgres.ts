@@ -29,6 +29,8 @@ export const make = Effect.fnUntraced(
     )
     const read = lane("read", 3)
     const write = lane("write", 2)
+    // A server that cannot use the tables refuses to start, so that a deploy stops before it reaches any player.
+    if (!isReadOnly) yield* Effect.catchIf(read("SELECT 1"), ({ reason }) => reason === "away", () => Effect.void)
     return { read: (statement) => read(bound([statement])), write: (statements) => write(bound(statements)) }
   }
 )

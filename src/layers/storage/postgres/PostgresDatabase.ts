@@ -5,10 +5,9 @@ import { formats, tooNew } from "../../../protocol/StoredFormat.ts"
 import { ClusterStorageError } from "../../../services/cluster/ClusterStorage.ts"
 import { isMissing } from "../../network/sockets/Missing.ts"
 import * as Lane from "../Lane.ts"
-import { createPlayerTables } from "../players/PlayerSchema.ts"
 import { refused } from "../StoredForms.ts"
 import { answerWithinMs, type Connection, connector } from "./PostgresConnect.ts"
-import { codeOf, lackOf, Problem, problemOf } from "./PostgresErrors.ts"
+import { codeOf, insufficientPrivilege, lackOf, Problem, problemOf } from "./PostgresErrors.ts"
 import {
   findBorrowedPrivileges,
   findDefaultGrants,
@@ -17,6 +16,7 @@ import {
   revokeDefaultGrants
 } from "./PostgresGrants.ts"
 import { createListings, findListings, missingListingPrivileges } from "./PostgresListings.ts"
+import { preparePlayers } from "./PostgresPlayers.ts"
 import { Pool, type Rows } from "./PostgresPool.ts"
 import { resolve, type Settings } from "./PostgresSettings.ts"
 import { createTables, findTables, missingPrivileges, readFormat } from "./PostgresStatements.ts"
@@ -39,8 +39,6 @@ const checkServer = async (read: Read, warn: Warn): Promise<void> => {
     warn("PostgreSQL's encoding cannot store every room's name", { encoding, advice: "Use a database in UTF8." })
   }
 }
-
-const insufficientPrivilege = "42501"
 
 /** Servers that start together revoke in turn, because PostgreSQL fails concurrent changes of one table's grants. */
 const lockGrants = "SELECT pg_advisory_xact_lock(hashtext('hostless_grants'));"
@@ -83,8 +81,6 @@ const driver = Effect.tryPromise({
 /** What the caller does: it only reads, or it writes the journals, or their listings too, or only the players. */
 type Use = "read-only" | "journals" | "listings" | "players"
 
-const findPlayerTables = `SELECT to_regclass('hostless_settled') IS NOT NULL AS "hasPlayers"`
-
 /** Creates the tables only if they are missing, so a role that may not create any can use existing ones. */
 const prepare = async (pool: Pool, use: Use, warn: Warn): Promise<void> => {
   const read = (statements: string): Promise<Rows> => pool.run("read", statements, answerWithinMs)
@@ -97,10 +93,7 @@ const prepare = async (pool: Pool, use: Use, warn: Warn): Promise<void> => {
   await checkServer(read, warn)
   const create = (tables: string): Promise<Rows> =>
     pool.run("write", `${tables};${revokeDefaultGrants}`, answerWithinMs)
-  if (use === "players") {
-    if ((await read(findPlayerTables))[0]!["hasPlayers"]) return
-    return void await create(`SELECT pg_advisory_xact_lock(hashtext('hostless'));${createPlayerTables}`)
-  }
+  if (use === "players") return preparePlayers(read, (statements) => pool.run("write", statements, answerWithinMs))
   const needsListings = use === "listings"
   if (!hasData || !hasFormat) await create(createTables)
   if (needsListings && !(await read(findListings))[0]!["hasListings"]) await create(createListings)

@@ -22,6 +22,8 @@ interface DriverError {
   readonly severity?: string
 }
 
+export const insufficientPrivilege = "42501"
+
 export const codeOf = (error: unknown): string => (error as DriverError).code ?? ""
 const messageOf = (error: unknown): string => (error as DriverError).message || codeOf(error)
 export const isFromServer = (error: unknown): boolean => (error as DriverError).severity !== undefined

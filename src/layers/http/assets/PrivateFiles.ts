@@ -2,6 +2,7 @@
 import { closeSync, openSync, readSync, realpathSync, statSync } from "node:fs"
 import { basename } from "node:path"
 import { decoderFor } from "../../../core/data/text/TextFile.ts"
+import * as LockedFiles from "../../storage/sqlite/LockedFiles.ts"
 
 /** How much of a file the tests need. */
 const startBytes = 4_096
@@ -9,7 +10,9 @@ const startBytes = 4_096
 /** The start of a file, or null unless it is a file that can be read. */
 export const startOf = (path: string): Buffer | null => {
   try {
-    if (!statSync(path).isFile()) return null
+    const info = statSync(path)
+    if (!info.isFile()) return null
+    if (LockedFiles.has(info)) return Buffer.from("SQLite format 3\0")
     const descriptor = openSync(path, "r")
     try {
       const start = Buffer.alloc(startBytes)

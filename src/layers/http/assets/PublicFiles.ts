@@ -5,6 +5,7 @@
 import * as Fs from "node:fs"
 import { realpath, stat } from "node:fs/promises"
 import { isAbsolute, join, normalize, relative, sep } from "node:path"
+import * as LockedFiles from "../../storage/sqlite/LockedFiles.ts"
 import * as PrivateFiles from "./PrivateFiles.ts"
 
 export interface File {
@@ -34,7 +35,8 @@ export const find = async (directory: string, path: string): Promise<File | null
     const real = await realpath(join(root, path))
     if (!isInside(root, real)) return null
     const info = await stat(real)
-    return info.isFile() ? { path: real, size: info.size, version: `${info.ino} ${info.size} ${info.ctimeMs}` } : null
+    if (!info.isFile() || LockedFiles.has(info)) return null
+    return { path: real, size: info.size, version: `${info.ino} ${info.size} ${info.ctimeMs}` }
   } catch {
     return null
   }

@@ -5,14 +5,18 @@
  * unless a checkpoint has changed the database meanwhile, or the log has begun again, which changes its header.
  */
 import { Effect, type Scope } from "effect"
+import { open, read } from "node:fs"
 import * as Fs from "node:fs/promises"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
+import { promisify } from "node:util"
 import type { ClusterStorageError } from "../../../services/cluster/ClusterStorage.ts"
 import { refused } from "../StoredForms.ts"
+import * as LockedFiles from "./LockedFiles.ts"
 import { logHeaderBytes } from "./WriteAheadLog.ts"
 
 const attempts = 8
+const chunkBytes = 4 * 1024 * 1024
 
 const unlessMissing = (error: NodeJS.ErrnoException): null => {
   if (error.code === "ENOENT") return null
@@ -26,11 +30,30 @@ const stampOf = async (file: string): Promise<string> => {
   return `${header?.buffer.toString("hex")} ${(await Fs.stat(file, { bigint: true })).mtimeNs}`
 }
 
+async function* chunksOf(handle: number): AsyncGenerator<Buffer> {
+  for (let at = 0;;) {
+    const { buffer, bytesRead } = await promisify(read)(handle, Buffer.allocUnsafe(chunkBytes), 0, chunkBytes, at)
+    if (bytesRead === 0) return
+    at += bytesRead
+    yield buffer.subarray(0, bytesRead)
+  }
+}
+
+/** `copyFile` would close a handle of its own, and the file's server may be in this process. */
+const copyDatabase = async (file: string, copy: string): Promise<void> => {
+  const handle = await promisify(open)(file, "r")
+  try {
+    await Fs.writeFile(copy, chunksOf(handle), { mode: 0o600 })
+  } finally {
+    LockedFiles.close(handle)
+  }
+}
+
 const copyWhole = async (file: string, copy: string): Promise<boolean> => {
   for (let left = attempts; left > 0; left--) {
     const before = await stampOf(file)
     await Fs.rm(`${copy}-wal`, { force: true })
-    await Fs.copyFile(file, copy, Fs.constants.COPYFILE_FICLONE)
+    await copyDatabase(file, copy)
     await Fs.copyFile(`${file}-wal`, `${copy}-wal`).catch(unlessMissing)
     if (await stampOf(file) === before) return true
   }

@@ -2,6 +2,9 @@
  * The embedded storage's file: creating, opening, transactions and checkpoints. Synchronous; `sqliteThreadMain.ts` runs
  * it on a worker thread. The caller must own the file.
  *
+ * **The lock.** Another SQLite program would take the write-ahead log for one that a crash has left, and delete it. So the
+ * file is locked while it is open. Closing any handle of the file would drop that lock: see `LockedFiles.ts`.
+ *
  * **Erasure.** With `secure_delete`, SQLite zeroes a deleted row and the pages that it frees. But when it moves rows
  * between pages, it leaves copies in the unused middle of a page, which it never clears. `VACUUM` would, but it rewrites
  * the whole file. So every checkpoint clears the middle of the pages that it has written. The write-ahead log still names
@@ -15,6 +18,12 @@ import { damageIn, pageBytes, pagesIn } from "./WriteAheadLog.ts"
 
 export type Values = ReadonlyArray<SqlValue | boolean>
 
+/** The file as it was at one moment. Close it soon: the write-ahead log grows until then. */
+export interface Snapshot {
+  all<Row>(sql: string, values?: Values): Array<Row>
+  close(): void
+}
+
 /** The file cannot be used until somebody acts. The message is complete. */
 export class Refusal extends Error {}
 
@@ -25,10 +34,12 @@ const tableLeaf = 0x0d
 const checkpointAfterBytes = 4 * 1024 * 1024
 /** Counting commits is cheaper than asking for the log's size after each. */
 const commitsPerSizeCheck = 16
+/** How long opening waits for another program's query to end. */
+const lockedWithinMs = 2_000
+/** SQLITE_BUSY */
+const busy = 5
 
 const pragmas = [
-  // Without this, the write-ahead log needs shared memory, and a third file for it.
-  "locking_mode = exclusive",
   `page_size = ${pageBytes}`,
   "journal_mode = wal",
   "synchronous = full",
@@ -58,23 +69,21 @@ const syncDirectoryOf = (file: string): void => {
 }
 
 /**
- * The owner's lock excludes other servers. SQLite's own would add nothing: some volumes lack such locks, and POSIX drops
- * them whenever this module closes a handle of its own. With `psow=0`, no write shares a sector with an earlier commit.
+ * `unix-excl` locks out other processes from the first read until the last connection closes, and keeps the log's index
+ * in this process's memory. Windows has no such mode, so other programs join SQLite's ordinary locking there. With
+ * `psow=0`, no write shares a sector with an earlier commit.
  */
-const parameters = `vfs=${process.platform === "win32" ? "win32" : "unix"}-none&psow=0`
+const parameters = `vfs=${process.platform === "win32" ? "win32" : "unix-excl"}&mode=rw&psow=0`
 
-const connect = (file: string): DatabaseSync => {
-  // The driver of earlier releases leaves its lock behind when it is killed.
-  Fs.rmSync(`${file}.lock`, { recursive: true, force: true })
-  // The driver would create files that everybody can read.
-  for (const path of [file, `${file}-wal`]) withFile(path, "a", () => {})
-  return new DatabaseSync(`file:${encodeURIComponent(file)}?${parameters}`)
-}
+const connect = (file: string, timeoutMs = 0): DatabaseSync =>
+  new DatabaseSync(`file:${encodeURIComponent(file)}?${parameters}`, { timeout: timeoutMs })
 
 /** Builds the file under another name, so that it never exists half-made. */
 const create = (file: string, format: number, schema: string): void => {
   const next = `${file}.new`
   for (const path of [next, `${next}-journal`, `${next}-wal`]) Fs.rmSync(path, { force: true })
+  // SQLite would create a file that everybody can read. It gives the log the file's permissions.
+  withFile(next, "a", () => {})
   const db = connect(next)
   try {
     for (const pragma of pragmas) db.exec(`pragma ${pragma}`)
@@ -144,6 +153,10 @@ const diskProblemOf = (file: string): string | null => {
 export const problemOf = (file: string, error: unknown): string => {
   const { code, message } = error as NodeJS.ErrnoException
   if (error instanceof Refusal) return message
+  if (((error as { errcode?: number }).errcode ?? 0) % 256 === busy) {
+    return `Cannot lock ${file}. Close the program that has it open, such as a database viewer. `
+      + "If there is none, move the file to a volume that supports file locks."
+  }
   if (/malformed|not a database|no such (?:table|column)/.test(message)) return damaged(file, message).message
   const isFull = code === "ENOSPC" || code === "EDQUOT" || /disk is full/.test(message)
   const cause = isFull ? "its disk is full" : /disk I\/O error/.test(message) ? diskProblemOf(file) : null
@@ -158,6 +171,9 @@ export class SqliteFile {
   /** The format that the file has. */
   readonly format: number
   private readonly db: DatabaseSync
+  /** The file's handle for clearing pages. It stays open as long as the lock is needed. */
+  private readonly handle: number
+  private readonly snapshots = new Set<Snapshot>()
   private readonly statements = new Map<string, StatementSync>()
   private commits = 0
   /** The pages of a checkpoint that has failed, which the log may no longer name. */
@@ -171,9 +187,43 @@ export class SqliteFile {
     }
     checkHeader(path)
     checkLog(`${path}-wal`)
-    this.db = connect(path)
-    this.db.exec(`pragma ${pragmas[0]}`)
+    // The driver of earlier releases leaves its lock behind when it is killed.
+    Fs.rmSync(`${path}.lock`, { recursive: true, force: true })
+    this.db = connect(path, lockedWithinMs)
     this.format = this.db.prepare("pragma user_version").get()!["user_version"] as number
+    this.db.exec("pragma busy_timeout = 0")
+    this.handle = Fs.openSync(path, "r+")
+  }
+
+  /** Whether a snapshot is open. `checkpoint` and `scrub` must wait until none is. */
+  get hasSnapshots(): boolean {
+    return this.snapshots.size > 0
+  }
+
+  /** Sees exactly the commits before this call. Writes do not wait for it. */
+  openSnapshot(): Snapshot {
+    // A read-only connection would not share the lock and the log's index.
+    const db = connect(this.path)
+    try {
+      // A transaction takes its snapshot at its first read.
+      db.exec("pragma query_only = on; pragma temp_store = memory; begin; select 1 from sqlite_schema limit 1")
+    } catch (error) {
+      db.close()
+      throw error
+    }
+    const statements = new Map<string, StatementSync>()
+    const snapshot: Snapshot = {
+      all: <Row>(sql: string, values: Values = []) => {
+        const statement = statements.get(sql) ?? db.prepare(sql)
+        statements.set(sql, statement)
+        return statement.all(...values.map(bound)) as Array<Row>
+      },
+      close: () => {
+        if (this.snapshots.delete(snapshot)) db.close()
+      }
+    }
+    this.snapshots.add(snapshot)
+    return snapshot
   }
 
   prepare(): void {
@@ -214,8 +264,8 @@ export class SqliteFile {
   /** Moves the write-ahead log into the database. The next commit reuses the log. */
   checkpoint(): void {
     for (const page of withFile(`${this.path}-wal`, "r", pagesIn)) this.uncleared.add(page)
-    this.db.exec("pragma wal_checkpoint(full)")
-    withFile(this.path, "r+", (database) => clearUnusedSpace(database, this.uncleared))
+    this.moveLog("full")
+    clearUnusedSpace(this.handle, this.uncleared)
     this.uncleared.clear()
   }
 
@@ -224,13 +274,21 @@ export class SqliteFile {
     this.checkpoint()
     // The cached pages still have their copies, and would write them again.
     this.db.exec("pragma shrink_memory")
-    this.db.exec("pragma wal_checkpoint(truncate)")
+    this.moveLog("truncate")
     withFile(`${this.path}-wal`, "r+", Fs.fsyncSync)
   }
 
   /** Closing moves the write-ahead log into the database, so call `scrub` first. */
   close(): void {
+    for (const snapshot of this.snapshots) snapshot.close()
     this.db.close()
+    Fs.closeSync(this.handle)
+  }
+
+  /** SQLite reports a reader that is in the way in the result, not as an error. */
+  private moveLog(mode: "full" | "truncate"): void {
+    const [result] = this.all<{ readonly busy: number }>(`pragma wal_checkpoint(${mode})`)
+    if (result?.busy !== 0) throw new Error("another connection is reading it")
   }
 
   private statementOf(sql: string, readBigInts: boolean): StatementSync {

@@ -10,6 +10,7 @@ import { apart } from "../../../services/node/Supervisor.ts"
 import * as DirectoryLock from "../../network/identity/DirectoryLock.ts"
 import * as Lane from "../Lane.ts"
 import { readersOf, refused } from "../StoredForms.ts"
+import * as LockedFiles from "./LockedFiles.ts"
 import type { Operations } from "./SqliteOperations.ts"
 
 export interface Options {
@@ -90,6 +91,7 @@ const askerOf = (worker: Worker, file: string): Ask => {
  */
 export const start = Effect.fnUntraced(function*({ file, game, thread = built }: Options) {
   yield* claim(file)
+  yield* LockedFiles.add(file)
   const workerData: Start = { file, format: formats.embedded }
   const worker = yield* Effect.acquireRelease(
     // The thread keeps next to nothing, so a small young generation saves memory at no cost.

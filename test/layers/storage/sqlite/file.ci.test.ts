@@ -5,7 +5,10 @@ import { execFileSync } from "node:child_process"
 import * as Fs from "node:fs"
 import { dirname, join } from "node:path"
 import { assert, beforeAll, describe, inject, it, vi } from "vitest"
+import * as PrivateFiles from "../../../../src/layers/http/assets/PrivateFiles.ts"
+import * as PublicFiles from "../../../../src/layers/http/assets/PublicFiles.ts"
 import * as ClusterStorageSqlite from "../../../../src/layers/storage/sqlite/ClusterStorageSqlite.ts"
+import { copyOf } from "../../../../src/layers/storage/sqlite/SqliteCopy.ts"
 import { encodeBody } from "../../../../src/protocol/Frame.ts"
 import { RoomId } from "../../../../src/protocol/Ids.ts"
 import type { JournalRow } from "../../../../src/protocol/Registry.ts"
@@ -13,6 +16,7 @@ import type { ClusterStorageError } from "../../../../src/services/cluster/Clust
 import { temporaryDirectory } from "../../../journeys/process/nodes.ts"
 import { children } from "../../../setup/children.ts"
 import { dice, group, journalOf, listingOf, open, rowOf, run, takeOver } from "../journals.ts"
+import { queryFromOutside, viewFromOutside } from "./neighbours.ts"
 
 const child = children()
 
@@ -85,6 +89,39 @@ describe("the embedded storage's file", () => {
     const before = bytes()
     assert.match(await refusalOf(layer), message)
     assert.isTrue(bytes().equals(before))
+  })
+
+  it("locks other SQLite programs out, also after this process has cleared, copied or been asked to serve it", async () => {
+    const { file, home, layer } = place()
+    const storage = await open(layer)
+    const epoch = await takeOver(storage)
+    Fs.linkSync(file, join(home, "link.bin"))
+    const steps: ReadonlyArray<() => unknown> = [
+      () => {},
+      () => run(storage.append(group, [{ ...rowOf("a", epoch, 1, true), erases: true }])),
+      () => refusalOf(layer),
+      () => run(Effect.scoped(copyOf(file))),
+      () => PrivateFiles.startOf(join(home, "link.bin")),
+      async () => assert.isNull(await PublicFiles.find(home, "link.bin"))
+    ]
+    for (const step of steps) {
+      await step()
+      assert.equal(queryFromOutside(file), "database is locked")
+      assert.equal(queryFromOutside(file, { readOnly: true }), "database is locked")
+    }
+    await storage.close()
+    assert.equal(queryFromOutside(file), "ok")
+  })
+
+  it("is refused while another SQLite program has it open", async () => {
+    const { file, layer } = place()
+    const first = await open(layer)
+    await takeOver(first)
+    await first.close()
+    const closeViewer = await viewFromOutside(file)
+    assert.include(await refusalOf(layer), `Cannot lock ${file}. Close the program`)
+    await closeViewer()
+    assert.equal((await run((await open(layer)).registry)).joined, 1)
   })
 
   it("is refused by another game", async () => {

@@ -1,5 +1,5 @@
 import { describe, it } from "vitest"
-import { everywhere, ofSpectators, onRunners, onServers, withAccounts } from "./fair.ts"
+import { everywhere, ofSpectators, onRunners, onServers, withAccounts, withFailingEffects } from "./fair.ts"
 
 describe.each(["runners", "tabs"] as const)("%s", (way) => {
   it.each(Object.entries({ ...everywhere, ...ofSpectators }))("%s", (_, tell) => tell(way))
@@ -9,3 +9,8 @@ describe("runners", () => {
   it.each(Object.entries({ ...onServers, ...withAccounts }))("%s", (_, tell) => tell("runners"))
   it.each(Object.entries(onRunners))("%s", (_, tell) => tell())
 })
+
+it.each([["runners", 1], ["servers", 4_000], ["committed", 1]] as const)(
+  "%s: one player's failing effects of length %i hold up nobody else",
+  withFailingEffects
+)

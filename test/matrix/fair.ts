@@ -389,6 +389,43 @@ const Auction = game({
 
 const alone = { nodes: ["server"] }
 
+const Kiosk = (ordering: "tick" | "committed") =>
+  game({
+    ordering,
+    State: Schema.Struct({ orders: Schema.Int }),
+    Effect: Schema.String,
+    setup: () => ({ orders: 0 }),
+    moves: {
+      order: move(Schema.Int, (state, length, ctx) => {
+        state.orders++
+        ctx.emit(ctx.name.padEnd(length))
+      })
+    }
+  })
+
+/** The backend fails for Ada alone, who keeps ordering things of this length. */
+export const withFailingEffects = (way: Way, length: number): Promise<void> => {
+  let isFixed = false
+  const onEffect = (name: string): void => {
+    if (name.startsWith("Ada") && !isFixed) throw new Error("a bug in onEffect")
+  }
+  return story(way, Kiosk(modes[way].ordering ?? "tick"), { onEffect }, async (running, world) => {
+    const [ada, bo] = await joined(running, ["Ada", "Bo"])
+    const orders: Array<Promise<unknown>> = []
+    for (let count = 0; count < 270; count++) {
+      orders.push(ada!.moves.order!(length))
+      await world.sleep(40)
+    }
+    let isServed = false
+    void bo!.moves.order!(1).then(() => isServed = true)
+    await until(world, "one player has paused the room", () => isServed, 2_000)
+    assert(bo!.view.orders < 100, `${bo!.view.orders} orders`)
+    isFixed = true
+    await Promise.all(orders)
+    await until(world, "the waiting moves were not made", () => bo!.view.orders === 271)
+  })
+}
+
 export const onRunners = {
   "an edit of the rules keeps a turn and a lobby's timer running": () => {
     const lobby = { timers: { begin: () => {} }, moves: { hurry: (_, ctx) => ctx.after(60_000, "begin") } }

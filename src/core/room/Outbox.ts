@@ -14,7 +14,7 @@ import type { AnyRules, Outcome } from "./Rules.ts"
 import * as Stakes from "./Stakes.ts"
 
 /** A room pauses at this many waiting effects, or at this weight. The event that fills it may add four times as much. */
-const fullAt = { count: pendingMax / 4, weight: 256 * 1024 }
+export const fullAt = { count: pendingMax / 4, weight: 256 * 1024 }
 
 /** Only the latest leavers are part of a result, since a match that admits players late may go on for ever. */
 const leaversMax = 256

@@ -17,6 +17,12 @@ export const checkedSaved = ({ Saved }: PlayerRules, value: unknown): unknown =>
   return checked.value
 }
 
+/** The problem of plain data that is too large to be saved. Null for any other value. */
+export const sizeProblemOf = (value: unknown): string | null => {
+  const checked = check("saved data", value, undefined)
+  return typeof checked === "string" && typeof check("saved data", value, undefined, Infinity) !== "string" ? checked : null
+}
+
 /** A copy of the data after its migrations, or of the defaults. Throws if these rules cannot read it. */
 export const savedOf = (rules: PlayerRules, saved: PlayerRecord["saved"]): unknown => {
   const { defaults, migrations } = rules

@@ -25,7 +25,9 @@ export interface PlayersClient<G extends AnyGame = AnyGame> {
   read(account: string): Promise<PlayerData<G["~types"]["saved"]> | null>
   /**
    * Changes the saved data in place, and returns the result. `change` runs again if a match or another call comes in between.
-   * If it returns `refuse(reason)`, nothing changes, and the call rejects with `refused`. A `key` is applied only once.
+   * If it returns `refuse(reason)` or makes the data larger than 4 KiB, nothing changes, and the call rejects with `refused`.
+   * A `key` has one outcome: a repeat changes nothing, and is refused if the first call was. After any other failure, the key
+   * can be used again.
    */
   update(
     account: string,

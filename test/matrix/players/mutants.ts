@@ -7,9 +7,15 @@ const store = "layers/host/players/PlayerStore.ts"
 export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "recognising a result that has been settled",
-    edits: [edit(store, "row === undefined || (yield* this.hasKey(chain, key))", "row === undefined")],
+    edits: [edit(store, "row === undefined || (yield* this.outcomeOf(chain, key)) !== null", "row === undefined")],
     scenario: "counts a result once although it is delivered again",
     caughtBy: /^repeated/
+  },
+  {
+    lacks: "storing a refusal under its key",
+    edits: [edit(store, "if (key === undefined) return refused(reason)", "if (true) return refused(storable(reason))")],
+    scenario: "refuses an update that exceeds the size limit, also once there is space again",
+    caughtBy: /^applied/
   },
   {
     lacks: "following a guest who has signed in",

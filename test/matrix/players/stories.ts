@@ -2,10 +2,12 @@
 import { Schema } from "effect"
 import { expect } from "vitest"
 import { game } from "../../../src/entries/games.ts"
+import { refuse, type RoomsFailure, type ServerHooks } from "../../../src/server/index.ts"
+import type { PlayersClient } from "../../../src/services/backend/PlayersClient.ts"
 import type { Play } from "../../mutation/Mutant.ts"
 import { reasonOf } from "../cells.ts"
 import { Doubles, doublesWith } from "./game.ts"
-import { type Page, staged, teamOf } from "./stage.ts"
+import { type Page, type Stage, staged, teamOf } from "./stage.ts"
 
 const four = ["Ada", "Bo", "Cy", "Di"]
 const alone = { nodes: ["server"] }
@@ -35,7 +37,74 @@ const Solo = game({
   leaderboards: { wins: (saved) => saved.wins }
 })
 
+const Shop = game({
+  name: "shop",
+  State: Schema.Struct({}),
+  Saved: Schema.Struct({ gold: Schema.Int, bag: Schema.Array(Schema.String) }),
+  savedDefaults: { gold: 0, bag: [] },
+  setup: () => ({}),
+  moves: { look: () => {} }
+})
+
+/** Runs a story with the `players` that a hook gets. */
+const withPlayers = (tell: (players: PlayersClient<typeof Shop>, stage: Stage) => Promise<void>): Promise<void> => {
+  let given: PlayersClient<typeof Shop>
+  const hooks: ServerHooks = {
+    onAuth: ({ players, token }) => {
+      given = players as never
+      return { id: token! }
+    }
+  }
+  return staged(Shop, async (stage) => {
+    await stage.open("Ada", { room: "a", token: "ada" })
+    await tell(given, stage)
+  }, { ...alone, hooks })
+}
+
+const outcomeOf = (update: Promise<unknown>): Promise<string> =>
+  update.then(() => "done", ({ message, reason }: RoomsFailure) => reason === "refused" ? `refused: ${message}` : reason)
+
 export const stories = {
+  "gives a key one outcome, and frees it only after a failure": () =>
+    withPlayers(async (players, { query, running }) => {
+      const pay = (key?: string, reason = "Too\0poor.") =>
+        outcomeOf(players.update("ada", (saved) => saved.gold < 50 ? refuse(reason) : saved.gold -= 50, { key }))
+      const earn = (key?: string) => outcomeOf(players.update("ada", (saved) => saved.gold += 100, { key }))
+      const refusal = "refused: Too\ufffdpoor."
+      expect([await pay("first"), await pay("silent", ""), await pay()]).toEqual([
+        refusal,
+        "refused: ",
+        "refused: Too\0poor."
+      ])
+      await earn()
+      expect([await pay("first"), await earn("first"), await pay("silent")], "applied").toEqual([
+        refusal,
+        refusal,
+        "refused: "
+      ])
+      expect(await outcomeOf(players.update("ada", (saved) => saved.gold = 0.5, { key: "second" }))).toBe("failed")
+      expect([await pay("second"), await pay("second")]).toEqual(["done", "done"])
+      expect((await players.read("ada"))!.saved.gold).toBe(50)
+
+      const reject = (key: string) => outcomeOf(players.update("ada", () => refuse("No."), { key }))
+      const races = [await Promise.all([reject("a"), earn("a")]), await Promise.all([earn("b"), reject("b")])]
+      expect(races.map(([one, other]) => one === other), "split").toEqual([true, true])
+
+      await running.backend().erase("ada", { force: true })
+      expect(query("SELECT 1 FROM hostless_refused")).toEqual([])
+    }),
+
+  "refuses an update that exceeds the size limit, also once there is space again": () =>
+    withPlayers(async (players) => {
+      const add = (key: string) =>
+        outcomeOf(players.update("ada", (saved) => saved.bag.push("x".repeat(3_000)), { key }))
+      expect(await add("first")).toBe("done")
+      const refusal = await add("second")
+      expect(refusal).toMatch(/^refused: The saved data has \d+ bytes, but the limit is 4096/)
+      await players.update("ada", (saved) => void (saved.bag = []))
+      expect([await add("second"), await add("third")], "applied").toEqual([refusal, "done"])
+    }),
+
   "settles a rated match once although its host dies, and shows the new data to an unrated rematch": () =>
     staged(Doubles, async ({ board, match, player, playing, running, win, world }) => {
       const pages = await match(...four)

@@ -14,6 +14,7 @@ import { setBounded } from "../../data/BoundedMap.ts"
 import { blamedIn } from "../../room/context/RuleNames.ts"
 import type { Draft, RoomState } from "../../room/Room.ts"
 import { attemptOf, begun, isAttempt } from "../../room/Suspended.ts"
+import { EffectShares } from "../sequencer/EffectShares.ts"
 import { PlayStop } from "../backend/PlayStop.ts"
 import { summariesOf } from "../backend/Summaries.ts"
 import { type Named, Recorder, storedWith } from "../recording/Recorder.ts"
@@ -69,6 +70,7 @@ export class RuleRunner {
   readonly applier: Applier
   readonly recorder: Recorder
   readonly stop: PlayStop
+  readonly effectShares = new EffectShares()
   private readonly trial: Trial
   private readonly loops = new Map<RoomId, Halt & { readonly isAtStart: boolean }>()
   private readonly holds = new Map<RoomId, { readonly by: PeerId; readonly untilMs: number; isLogged: boolean }>()
@@ -258,7 +260,9 @@ export class RuleRunner {
   }
 
   private logged(verdict: Verdict): Verdict {
-    if (verdict.events.length > 0) this.recorder.logged(verdict.proposal.state, verdict.events, verdict.state!)
+    if (verdict.events.length === 0) return verdict
+    this.recorder.logged(verdict.proposal.state, verdict.events, verdict.state!)
+    this.effectShares.logged(verdict.events, verdict.state!)
     return verdict
   }
 

@@ -183,6 +183,7 @@ export class Sequencer {
     if (request._tag === "halt") return this.ruleRunner.onHalt(state, request)
     if (request._tag === "restart") return this.ruleRunner.onRestart(state, request)
     if ((this.ruleRunner.isHeld(state) || this.isHeld(state)) && request._tag !== "quit-seat") return []
+    if (request._tag === "actions" && this.ruleRunner.effectShares.isUsedUp(state, request)) return []
     // The first move after a deploy must not be refused because it has arrived before the retry.
     const retry = state.suspended !== undefined && request._tag === "actions" ? this.ruleRunner.due(state) : []
     if (retry.length > 0) return retry

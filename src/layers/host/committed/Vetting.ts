@@ -131,7 +131,10 @@ export class Vetting {
     this.isInput = guard(game.Input)
     rooms.watch({
       applied: (state) => this.awayTimes.update(state, nowMs()),
-      logged: (before, events, after) => ruleRunner.recorder.logged(before, events, after),
+      logged: (before, events, after) => {
+        ruleRunner.recorder.logged(before, events, after)
+        ruleRunner.effectShares.logged(events, after)
+      },
       judged: (room, node) => {
         const decision = this.unreported.get(room)
         if (node !== group.self || decision === undefined) return
@@ -170,6 +173,8 @@ export class Vetting {
     const { blocked, hasRules, records } = this.rooms.log()!
     const room = roomOf(request)
     if (room === undefined) return true
+    const state = this.rooms.present().get(room)
+    if (request._tag === "actions" && state && this.ruleRunner.effectShares.isUsedUp(state, request)) return false
     // Without this node's verdict, a retry would run under the leader's rules and keep the next retry from having one.
     const isRetry = request._tag === "fault" && request.event._tag === "resumed"
     if (isRetry && records !== null && !this.isHost(records) && !isSettled(records, room)) return false

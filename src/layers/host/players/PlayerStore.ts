@@ -4,9 +4,11 @@ import { reasonOf } from "../../../core/data/Refusal.ts"
 import * as Settling from "../../../core/host/players/Settling.ts"
 import { siteOf, type Source } from "../../../core/network/admission/Source.ts"
 import { SourceBuckets } from "../../../core/network/admission/SourceBuckets.ts"
+import { storedReason } from "../../../core/room/Actions.ts"
 import { pendingIn } from "../../../core/room/Outbox.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import type { PlayerRules } from "../../../core/room/Rules.ts"
+import { sizeProblemOf } from "../../../core/room/SavedData.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import type { SeatId } from "../../../protocol/Ids.ts"
 import type { MatchResult } from "../../../protocol/Outbox.ts"
@@ -16,7 +18,7 @@ import type { GuestOptions, PlayersService } from "../../../services/clients/Pla
 import { RoomsError } from "../../../services/clients/RoomsError.ts"
 import type { ClusterStorageError } from "../../../services/cluster/ClusterStorage.ts"
 import { Board, cursorIn } from "../../storage/players/Leaderboards.ts"
-import { type Change, hashOf, type PlayerRow, type PlayerTables } from "../../storage/players/PlayerTables.ts"
+import { type Change, hashOf, type KeyOutcome, type PlayerRow, type PlayerTables } from "../../storage/players/PlayerTables.ts"
 import { changeOf, dataOf, lineOf, noRules, problemOf, progressOf, rowIn, running } from "./PlayerRows.ts"
 
 type Attempt<A> = Effect.Effect<A, ClusterStorageError | RoomsError>
@@ -31,6 +33,11 @@ const conflict = Symbol("conflict")
 const randomId = (): string => Encoding.encodeHex(crypto.getRandomValues(new Uint8Array(16)))
 
 const invalid = (field: string, detail: string): RoomsError => new RoomsError({ reason: "invalid", field, detail })
+
+const refused = (detail: string): RoomsError => new RoomsError({ reason: "refused", detail })
+
+/** PostgreSQL's text cannot hold a null character. */
+const storable = (text: string): string => text.replaceAll("\0", "\ufffd")
 
 const untilStored = Effect.fnUntraced(function*<A>(attempt: () => Attempt<A | typeof conflict>) {
   for (let left = attemptsMax; left > 0; left--) {
@@ -122,17 +129,18 @@ class Store {
         const row = chain.at(-1)
         if (row === undefined) return conflict
         const data = yield* this.dataOf(row)
-        if (ownKey !== undefined && (yield* this.hasKey(chain, ownKey))) return data
+        const earlier = ownKey === undefined ? null : yield* this.outcomeOf(chain, ownKey)
+        if (earlier !== null) return earlier.refusal === null ? data : yield* refused(earlier.refusal)
         const outcome = { refusal: null as string | null }
         const next = yield* running("failed", "The saved data was not changed", () => {
           const progress = Settling.changed(rules, progressOf(row), (saved) => {
             const returned = change(saved)
-            outcome.refusal = reasonOf(returned)
+            outcome.refusal = reasonOf(returned) ?? sizeProblemOf(saved)
             return returned
           })
           return changeOf(rules, row, progress, ownKey)
         }).pipe(Effect.either)
-        if (outcome.refusal !== null) return yield* new RoomsError({ reason: "refused", detail: outcome.refusal })
+        if (outcome.refusal !== null) return yield* this.refuse(row, outcome.refusal, ownKey)
         const wanted = yield* next
         return (yield* this.commit(wanted)) ? yield* this.dataOf(wanted.row) : conflict
       })
@@ -199,7 +207,7 @@ class Store {
       const chain = yield* this.chainFrom(yield* this.tables.byPlayer(player))
       const row = chain.at(-1)
       const key = `match ${stakes.key}`
-      if (row === undefined || (yield* this.hasKey(chain, key))) return
+      if (row === undefined || (yield* this.outcomeOf(chain, key)) !== null) return
       const { rules } = this
       const { name } = result.players.find((one) => one.seat === seat)!
       const change = yield* running("failed", `The rules have failed for seat ${seat}`, () => {
@@ -265,7 +273,7 @@ class Store {
         if (own === undefined) return conflict
         if ((guest.successor ?? own.player) !== own.player) return
         const key = `guest ${guest.player}`
-        const isMerged = yield* this.hasKey([own], key)
+        const isMerged = (yield* this.outcomeOf([own], key)) !== null
         if (isMerged && guest.successor !== null) return
         const { rules } = this
         const changes = yield* running("failed", "The guest's data was not merged", () => {
@@ -288,8 +296,18 @@ class Store {
       : Effect.map(this.tables.byPlayer(row.successor), (next) => next === undefined ? [] : [row, next])
   }
 
-  private hasKey(rows: ReadonlyArray<PlayerRow>, key: string): Attempt<boolean> {
-    return this.tables.hasKey(rows.map(({ player }) => player), key)
+  private outcomeOf(rows: ReadonlyArray<PlayerRow>, key: string): Attempt<KeyOutcome | null> {
+    return this.tables.outcomeOf(rows.map(({ player }) => player), key)
+  }
+
+  /** With a key, the refusal counts only once it is stored, and in the form in which a repeat will find it. */
+  private refuse(row: PlayerRow, reason: string, key: string | undefined): Attempt<typeof conflict> {
+    if (key === undefined) return refused(reason)
+    const stored = storable(storedReason(reason))
+    return Effect.flatMap(
+      this.tables.refuse(row, key, stored, randomId()),
+      (isStored) => isStored ? refused(stored) : Effect.succeed(conflict)
+    )
   }
 
   private dataOf(row: PlayerRow) {
@@ -304,7 +322,7 @@ class Store {
     return this.tables.add({
       player: randomId(),
       digest: hashOf(account),
-      account: account.replaceAll("\0", "\ufffd"),
+      account: storable(account),
       name: "Player",
       saved: null,
       format: 0,

@@ -48,6 +48,11 @@ export interface WholePlayer extends PlayerRow {
   readonly keys: ReadonlyArray<string>
 }
 
+/** What became of a key. `refusal` is null if it has been applied. */
+export interface KeyOutcome {
+  readonly refusal: string | null
+}
+
 export const hashOf = (text: string): string => digest(text).slice(0, 32)
 
 const columns = sql`player, digest, account, name, saved, format, mu, sigma, boards, successor, guest,
@@ -56,6 +61,9 @@ const columns = sql`player, digest, account, name, saved, format, mu, sigma, boa
 const asRows = (rows: SqlRows): ReadonlyArray<PlayerRow> => rows as unknown as ReadonlyArray<PlayerRow>
 
 const isSampled = (player: string): number => Number(player.startsWith("00"))
+
+const hasRevision = (player: string, revision: string): Statement =>
+  sql`EXISTS (SELECT 1 FROM hostless_players WHERE player = ${player} AND revision = ${revision})`
 
 const deletedAtOnce = 256
 
@@ -79,13 +87,27 @@ export class PlayerTables {
     return this.select(sql`successor = ${player}`)
   }
 
-  /** Read the rows first. A key that is recorded after this call has then changed a revision. */
-  hasKey(players: ReadonlyArray<string>, key: string): Stored<boolean> {
+  /** Null for an unused key. Read the rows first. A key that is recorded after this call has then changed a revision. */
+  outcomeOf(players: ReadonlyArray<string>, key: string): Stored<KeyOutcome | null> {
+    const isKey = sql`player IN (${joined(players)}) AND key = ${hashOf(key)}`
     return Effect.map(
-      this.database.read(
-        sql`SELECT 1 FROM hostless_settled WHERE player IN (${joined(players)}) AND key = ${hashOf(key)}`
-      ),
-      (rows) => rows.length > 0
+      this.database.read(sql`SELECT NULL AS refusal FROM hostless_settled WHERE ${isKey}
+        UNION ALL SELECT reason FROM hostless_refused WHERE ${isKey}`),
+      ([row]) => row === undefined ? null : { refusal: row["refusal"] as string | null }
+    )
+  }
+
+  /** Records that the key was refused, under the new `revision`. Returns false, and records nothing, if the row has changed. */
+  refuse({ player, revision: read }: PlayerRow, key: string, reason: string, revision: string): Stored<boolean> {
+    const hasWon = hasRevision(player, revision)
+    return Effect.map(
+      this.database.write([
+        sql`UPDATE hostless_players SET unused_since = NULL, revision = ${revision}
+          WHERE player = ${player} AND revision = ${read}`,
+        sql`INSERT INTO hostless_refused SELECT ${player}, ${hashOf(key)}, ${reason} WHERE ${hasWon} ON CONFLICT DO NOTHING`,
+        sql`SELECT 1 WHERE ${hasWon}`
+      ]),
+      ({ length }) => length > 0
     )
   }
 
@@ -98,10 +120,8 @@ export class PlayerTables {
 
   /** Stores all changes under the new `revision`. Returns false, and stores none, if a row has changed or is gone. */
   commit(changes: readonly [Change, ...Array<Change>], revision: string): Stored<boolean> {
-    const has = (player: string, wanted: string): Statement =>
-      sql`EXISTS (SELECT 1 FROM hostless_players WHERE player = ${player} AND revision = ${wanted})`
-    const isUnchanged = joined(changes.map(({ row }) => has(row.player, row.revision)), " AND ")
-    const hasWon = has(changes[0].row.player, revision)
+    const isUnchanged = joined(changes.map(({ row }) => hasRevision(row.player, row.revision)), " AND ")
+    const hasWon = hasRevision(changes[0].row.player, revision)
     // Each later statement takes a new snapshot, and so sees what the last holder of these locks has written.
     const locks = changes.map(({ row }) => row.player).sort()
       .map((player) => sql`UPDATE hostless_players SET revision = revision WHERE player = ${player}`)

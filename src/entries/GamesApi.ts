@@ -2,7 +2,7 @@
 import { Schema } from "effect"
 import * as Maths from "../core/data/Maths.ts"
 import { game } from "../games/form/Game.ts"
-import { move, moveForEveryone, outOfTurn, timer, withoutDraft } from "../games/form/Marks.ts"
+import { keepsDate, move, moveForEveryone, outOfTurn, timer, withoutDraft } from "../games/form/Marks.ts"
 import { seatsMax } from "../games/Game.ts"
 import { prepare } from "../games/Prepare.ts"
 import * as Random from "../games/Random.ts"
@@ -12,6 +12,7 @@ import * as Wire from "../protocol/Wire.ts"
 
 export const gamesApi = {
   game,
+  keepsDate,
   Maths,
   move,
   moveForEveryone,

@@ -26,7 +26,7 @@ export type {
 } from "../games/form/Context.ts"
 export type { MatchEnd, PredictionOptions, Standing } from "../games/form/Form.ts"
 export { game } from "../games/form/Game.ts"
-export { move, moveForEveryone, outOfTurn, timer, withoutDraft } from "../games/form/Marks.ts"
+export { keepsDate, move, moveForEveryone, outOfTurn, timer, withoutDraft } from "../games/form/Marks.ts"
 export {
   type AnyGame,
   type BackendSchemas,

@@ -26,7 +26,7 @@ export const restoring = (
   lastSeq: number,
   options: Omit<Options, "mayUndo">
 ): Change => {
-  const change = changeOf(game, renewed(saved, options.atMs, options.atMs), options)
+  const change = changeOf(game, renewed(game, saved, options.atMs, options.atMs), options)
   return { ...change, old: { ...change.old, seq: Math.max(saved.seq, lastSeq) as Seq } }
 }
 

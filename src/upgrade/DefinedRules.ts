@@ -138,6 +138,7 @@ const make = (definition: Defined): AnyGame => {
     written: {},
     moves: {},
     shownTimers: [],
+    datedTimers: [],
     initial: (seed: number, options: unknown, secret: unknown, last: unknown) =>
       rules.initial(seed, options, secret, rules.onLobbyAction && last),
     stateIn: ({ game }: RoomState) => game,

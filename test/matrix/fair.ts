@@ -4,7 +4,16 @@ import { isDeepStrictEqual } from "node:util"
 import type { ConnectedRoom } from "../../src/browser/client/ConnectedRoom.ts"
 import type { GameRoom } from "../../src/browser/client/index.ts"
 import { withSource } from "../../src/core/host/faults/Revision.ts"
-import { type AnyGame, game, move, moveForEveryone, outOfTurn, Schema } from "../../src/entries/games.ts"
+import {
+  type AnyGame,
+  game,
+  keepsDate,
+  move,
+  moveForEveryone,
+  outOfTurn,
+  Schema,
+  timer
+} from "../../src/entries/games.ts"
 import type { World } from "../layers/tab/evenings/World.ts"
 import type { Play } from "../mutation/Mutant.ts"
 import { failureOf } from "./guests.ts"
@@ -389,6 +398,22 @@ const Auction = game({
 
 const alone = { nodes: ["server"] }
 
+const close = timer(Schema.String, (state: { log: Array<string> }, lot) => void state.log.push(lot))
+
+const saleWith = (rule: typeof close) =>
+  game({
+    lifetime: { roomMs: 30 * day },
+    State,
+    setup,
+    moves: {
+      open: (_, ctx) => {
+        ctx.after(60_000, "close", { arg: "vase" })
+        ctx.after(60_000, "remind")
+      }
+    },
+    timers: { close: rule, remind: (state) => void state.log.push("reminder") }
+  })
+
 const Kiosk = (ordering: "tick" | "committed") =>
   game({
     ordering,
@@ -456,6 +481,21 @@ export const onRunners = {
       await world.sleep(1_000)
       near("timer", bo!.timeLeft(), 29_000, 2_000)
     }),
+
+  "keepsDate in a timer's definition reaches a timer that is already stored": () =>
+    story("runners", saleWith(close), null, async (running, world) => {
+      await (await running.join("Ada")).moves.open!()
+      running.close("Ada")
+      await world.sleep(1_000)
+      running.kill("server")
+      await world.sleep(90_000)
+      running.release = { ...running.release, game: saleWith(keepsDate(close)) }
+      await running.start("server")
+      const ada = await running.join("Ada")
+      await world.sleep(1_000)
+      assert.deepEqual(ada.view.log, ["vase"])
+      await until(world, "the other timer has not run", () => ada.view.log.length === 2, 70_000)
+    }, alone),
 
   "sleep is no outage, but an outage postpones a sleeping room's timers in their order": () =>
     story("runners", Auction, null, async (running, world) => {

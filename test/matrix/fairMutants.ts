@@ -17,7 +17,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "postponing timers after an outage",
-    edits: [edit("core/room/Outages.ts", "keepsDate || atMs < fromMs", "true")],
+    edits: [edit("core/room/Outages.ts", "atMs < fromMs || byMs <= 0", "true")],
     scenario: { way: "runners", title: "a crash of all servers neither charges a turn nor refills it" },
     caughtBy: /^charged/
   },

@@ -1,7 +1,6 @@
 /** Gives a room its time back after nobody could play it: it was in a backup, or closed by an older build. */
 import type { RoomSnapshot as RoomState } from "../../protocol/Event.ts"
-import { returnMs } from "./Outages.ts"
-import { holdsDeadline } from "./Pauses.ts"
+import { postponedUntilReturn, type TimerRules } from "./Outages.ts"
 import { phaseOf } from "./Phase.ts"
 import { shifted } from "./Suspended.ts"
 
@@ -18,16 +17,19 @@ export const withNewLifetime = (state: RoomState, atMs: number): RoomState => {
 }
 
 /**
- * Renews a room that has not run since it became available again at `sinceMs`, and returns any other as it is. No time passes
- * in a suspended or stranded room anyway.
+ * Renews a room that has become available again at `sinceMs`, and that runs from `nowMs` on. No time passes in a suspended or
+ * stranded room anyway.
  */
-export const renewed = (state: RoomState, sinceMs: number, nowMs: number): RoomState => {
+export const renewed = (rules: TimerRules, state: RoomState, sinceMs: number, nowMs: number): RoomState =>
+  state.time?.originMs == null || !phaseOf(state).isSound
+    ? state
+    : postponedUntilReturn(rules, withNewLifetime(state, sinceMs), sinceMs, nowMs)
+
+/** Returns a room that has run since `sinceMs` as it is, and renews any other. */
+export const renewedOnce = (rules: TimerRules, state: RoomState, sinceMs: number, nowMs: number): RoomState => {
   const { originMs = null, elapsedMs = 0 } = state.time ?? {}
-  const isFrozen = !phaseOf(state).isSound
-  if (originMs === null || isFrozen || originMs + elapsedMs >= sinceMs || sinceMs > nowMs) return state
-  const time = withNewLifetime(state, sinceMs).time!
-  const isOverdue = time.deadlineMs !== null && originMs + time.deadlineMs < sinceMs + returnMs && !holdsDeadline(state)
-  return { ...state, time: isOverdue ? { ...time, deadlineMs: nowMs + returnMs - originMs } : time }
+  const isDue = originMs !== null && originMs + elapsedMs < sinceMs && sinceMs <= nowMs
+  return isDue ? renewed(rules, state, sinceMs, nowMs) : state
 }
 
 /** When the rooms above a version became available again. */

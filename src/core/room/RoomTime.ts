@@ -48,7 +48,7 @@ const passed = (state: Applying, ms: number, isDeadlineHeld: boolean): Applying 
 
 /** Time never runs backwards, even if the new host's clock is behind the old one's. */
 const skipped = (rules: AnyRules, before: Applying, { atMs, outages }: EventOf<"timed">): Applying => {
-  const state = outages === undefined ? before : postponed(before, outages, atMs)
+  const state = outages === undefined ? before : postponed(rules, before, outages, atMs)
   const { elapsedMs, originMs } = state.time!
   if (originMs === null) return withTime(state, { originMs: atMs - elapsedMs })
   const sleptMs = Math.round(atMs - originMs - elapsedMs)

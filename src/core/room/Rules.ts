@@ -185,6 +185,8 @@ export interface Rules {
   readonly View?: Schema.Schema.AnyNoContext
   readonly PrivateView?: Schema.Schema.AnyNoContext
   readonly shownTimers: ReadonlyArray<string>
+  /** The timers whose definitions say `keepsDate`. */
+  readonly datedTimers: ReadonlyArray<string>
 
   /** The state before `setup`. A room with secrets has a `secret` generator, and each of its matches gets the `last` state. */
   readonly initial: (seed: number, options: unknown, secret?: SecretRandom, last?: any) => unknown

@@ -20,7 +20,9 @@ export const checkedSaved = ({ Saved }: PlayerRules, value: unknown): unknown =>
 /** The problem of plain data that is too large to be saved. Null for any other value. */
 export const sizeProblemOf = (value: unknown): string | null => {
   const checked = check("saved data", value, undefined)
-  return typeof checked === "string" && typeof check("saved data", value, undefined, Infinity) !== "string" ? checked : null
+  return typeof checked === "string" && typeof check("saved data", value, undefined, Infinity) !== "string"
+    ? checked
+    : null
 }
 
 /** A copy of the data after its migrations, or of the defaults. Throws if these rules cannot read it. */

@@ -71,7 +71,7 @@ const factRulesOf = (plan: Plan): FactRules => {
 const scopeOf = ({ lobbyMoves, turns }: Plan, name: string, { isForEveryone, isOutOfTurn }: Named): MoveScope =>
   isForEveryone || lobbyMoves.has(name) ? "room" : isOutOfTurn || turns === null ? "match" : "turn"
 
-const membersOf = (plan: Plan): Pick<AnyGame, "has" | "moves" | "written"> => {
+const membersOf = (plan: Plan): Pick<AnyGame, "datedTimers" | "has" | "moves" | "written"> => {
   const { form, lobbyMoves, moves, predicts } = plan
   const allMoves = [...moves, ...lobbyMoves]
   const timers = [...plan.timers, ...plan.lobbyTimers]
@@ -79,6 +79,7 @@ const membersOf = (plan: Plan): Pick<AnyGame, "has" | "moves" | "written"> => {
     typeof member === "function" && !Schema.isSchema(member)
   )
   return {
+    datedTimers: timers.flatMap(([name, { keepsDate }]) => keepsDate ? name : []),
     has: {
       step: form.step !== undefined || predicts,
       timers: hasTimers(plan),

@@ -28,7 +28,7 @@ interface TimerSettings {
   /** Makes it this player's own timer, which ends when they leave. The seat is also its key. */
   readonly seat?: number
   readonly key?: TimerKey
-  /** Keeps an outage of the servers from postponing it. @default false */
+  /** Keeps an outage or a restore from postponing it. For all timers of a name, wrap the rule in `keepsDate`. @default false */
   readonly keepsDate?: boolean
 }
 

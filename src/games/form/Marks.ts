@@ -14,6 +14,7 @@ export interface Marked {
   readonly isForEveryone?: true
   readonly isOutOfTurn?: true
   readonly isWithoutDraft?: true
+  readonly keepsDate?: true
 }
 
 export const marksOf = (rule: Run): Marked => Reflect.get(rule, key) ?? { run: rule }
@@ -85,6 +86,17 @@ export const moveForEveryone = <Arg, State, Ctx, Sent = Arg>(
 export const outOfTurn = <State, Ctx, Marks = unknown>(
   rule: ((state: State, ctx: Ctx) => void) & Marks
 ): { (state: State, ctx: Ctx): void } & Pick<Marks, keyof Marks> => marked("outOfTurn", rule, { isOutOfTurn: true })
+
+/**
+ * A timer that no outage or restore postpones. Unlike the option of `ctx.after`, this also reaches timers that are already running.
+ * @example
+ * ```ts
+ * timers: { sell: keepsDate((state, ctx) => ctx.end({ winner: state.bidder })) }
+ * ```
+ */
+export const keepsDate = <State, Ctx, Marks = unknown>(
+  rule: ((state: State, ctx: Ctx) => void) & Marks
+): { (state: State, ctx: Ctx): void } & Pick<Marks, keyof Marks> => marked("keepsDate", rule, { keepsDate: true })
 
 /** The opposite of `Draft`. */
 export type Frozen<A> = A extends Uint8Array | string | number | boolean | null | undefined ? A

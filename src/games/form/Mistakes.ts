@@ -198,7 +198,7 @@ function* inRules(path: string, rules: unknown = {}): Iterable<string> {
   if (!Predicate.isRecord(rules)) return yield `${path} must be an object of functions`
   for (const [name, rule] of Object.entries(rules)) {
     if (typeof rule !== "function") return yield `${path}.${name} must be a function`
-    const { isWithoutDraft, run, takes } = marksOf(rule as Run)
+    const { isWithoutDraft, keepsDate, run, takes } = marksOf(rule as Run)
     if (takes !== undefined) yield* schemaMistakes(`the argument of ${path}.${name}`, takes.Arg)
     else if (run.length > 2) {
       yield `${path}.${name} takes an argument, so it needs a schema: ${
@@ -206,6 +206,7 @@ function* inRules(path: string, rules: unknown = {}): Iterable<string> {
       }(schema, rule)`
     }
     if (isWithoutDraft && path.startsWith("lobby.")) yield `${path}.${name} cannot use withoutDraft`
+    if (keepsDate && !path.endsWith("timers")) yield `${path}.${name} uses keepsDate, which is only for timers`
     if (name === turnTimer) yield `the name of ${path}.${name} is reserved`
   }
 }

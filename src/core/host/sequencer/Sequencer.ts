@@ -147,7 +147,7 @@ export class Sequencer {
     if (deadlineMs === null || originMs === null || state.dated === undefined) return null
     if (this.outages === null) return dueMs - originMs - elapsedMs > gapMinMs && hasPlayers(state) ? [[0, nowMs]] : null
     const recent = this.outages.past().filter(([, untilMs]) => untilMs > originMs + elapsedMs)
-    if (recent.length === 0 || postponed(state, recent, nowMs) === state) return null
+    if (recent.length === 0 || postponed(this.game, state, recent, nowMs) === state) return null
     // An idle room's ticks were counted during the outage too.
     this.idle?.forget(state)
     return recent

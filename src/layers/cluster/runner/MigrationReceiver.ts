@@ -5,7 +5,7 @@ import { setBounded } from "../../../core/data/BoundedMap.ts"
 import { originOf } from "../../../core/host/RulesId.ts"
 import { closedRoom } from "../../../core/replication/updates/ClosedRoom.ts"
 import { isUnused } from "../../../core/replication/updates/Namesakes.ts"
-import { renewed } from "../../../core/room/Renewal.ts"
+import { renewedOnce } from "../../../core/room/Renewal.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import { roomsMax } from "../../../protocol/Event.ts"
 import type { RoomId, Seq } from "../../../protocol/Ids.ts"
@@ -131,7 +131,7 @@ export const make = Effect.fnUntraced(
     /** Logs the change of rules that the room needs, if any. That replaces `own`. */
     const convert = Effect.fnUntraced(function*(shard: OwnedShard, one: Namesake, own: Namesake | undefined): Step {
       const stored = one.group === group && one.state!.sealed !== undefined ? unsealed(one.state!) : one.state!
-      const state = renewed(stored, versions.availableSinceMs(originOf(stored)!.version), context.wallMs())
+      const state = renewedOnce(game, stored, versions.availableSinceMs(originOf(stored)!.version), context.wallMs())
       const change = RulesChange.decide(context, state, versions.mayUndo)
       if (change === null && stored === one.state && one.group === group) {
         return { _tag: "ready", state, cause: "woken" }

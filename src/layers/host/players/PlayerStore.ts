@@ -18,7 +18,13 @@ import type { GuestOptions, PlayersService } from "../../../services/clients/Pla
 import { RoomsError } from "../../../services/clients/RoomsError.ts"
 import type { ClusterStorageError } from "../../../services/cluster/ClusterStorage.ts"
 import { Board, cursorIn } from "../../storage/players/Leaderboards.ts"
-import { type Change, hashOf, type KeyOutcome, type PlayerRow, type PlayerTables } from "../../storage/players/PlayerTables.ts"
+import {
+  type Change,
+  hashOf,
+  type KeyOutcome,
+  type PlayerRow,
+  type PlayerTables
+} from "../../storage/players/PlayerTables.ts"
 import { changeOf, dataOf, lineOf, noRules, problemOf, progressOf, rowIn, running } from "./PlayerRows.ts"
 
 type Attempt<A> = Effect.Effect<A, ClusterStorageError | RoomsError>

@@ -4,7 +4,7 @@ import * as Expiry from "../../../core/host/Expiry.ts"
 import * as Lifecycle from "../../../core/host/sequencer/Lifecycle.ts"
 import { closedRooms } from "../../../core/replication/updates/Rollout.ts"
 import { phaseOf } from "../../../core/room/Phase.ts"
-import { renewed, returnedAtMs } from "../../../core/room/Renewal.ts"
+import { renewedOnce, returnedAtMs } from "../../../core/room/Renewal.ts"
 import { compareHeads, type RoomState } from "../../../core/room/Room.ts"
 import type { Change } from "../../../games/Change.ts"
 import type { Head } from "../../../protocol/Event.ts"
@@ -207,7 +207,7 @@ export const make = (parts: Parts, copying: Copying, resting: Resting) => {
     const { sleeper } = file
     if (!context.mayContinue(sleeper.version)) return null
     const sinceMs = returnedAtMs(context.journal.found.returned, sleeper.version)
-    const found = reopened(context, sleeper.version, renewed(file.state, sinceMs, context.wallMs()))
+    const found = reopened(context, sleeper.version, renewedOnce(context.game, file.state, sinceMs, context.wallMs()))
     if ("detail" in found) return yield* close(sleeper, found.detail)
     if (found.change !== null) yield* context.undoNotices.untilTold(found.change)
     return { sleeper, ...found }

@@ -104,7 +104,9 @@ export class PlayerTables {
       this.database.write([
         sql`UPDATE hostless_players SET unused_since = NULL, revision = ${revision}
           WHERE player = ${player} AND revision = ${read}`,
-        sql`INSERT INTO hostless_refused SELECT ${player}, ${hashOf(key)}, ${reason} WHERE ${hasWon} ON CONFLICT DO NOTHING`,
+        sql`INSERT INTO hostless_refused SELECT ${player}, ${
+          hashOf(key)
+        }, ${reason} WHERE ${hasWon} ON CONFLICT DO NOTHING`,
         sql`SELECT 1 WHERE ${hasWon}`
       ]),
       ({ length }) => length > 0

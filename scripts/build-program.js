@@ -19,8 +19,7 @@ const help = `Usage: node scripts/build-program.js DIRECTORY [program] [studies]
 const root = resolve(import.meta.dirname, "..")
 const encodings = "@exodus/bytes/encoding-browser.js"
 const addon = "node-datachannel"
-/** SQLite loads its WebAssembly from next to its own file. Only Raft's storage thread and the conversion import it. */
-const externals = ["@parcel/watcher", addon, "node-sqlite3-wasm", "pg-native"]
+const externals = ["@parcel/watcher", addon, "pg-native"]
 
 /**
  * @param {string} dir
@@ -162,7 +161,6 @@ const program = async (dir) => {
       codeSplitting: { groups: await cachedGroups() }
     }
   )
-  await bundle(dir, { input: "src/layers/consensus/raft/storageThreadMain.ts" })
   await bundle(dir, { input: "src/layers/storage/sqlite/sqliteThreadMain.ts" })
   await bundle(dir, { input: "src/programs/rules/compiler.ts" }, { format: "cjs", entryFileNames: "[name].cjs" })
   await bundle(dir, { input: "src/programs/help.ts" }, { format: "cjs", entryFileNames: "[name].cjs" })
@@ -180,7 +178,7 @@ const studies = (dir) =>
       flooder: "bench/flood/flooder.ts",
       frames: "bench/frames/node.ts",
       raftNode: "bench/raft/node.ts",
-      storageThreadMain: "src/layers/consensus/raft/storageThreadMain.ts"
+      sqliteThreadMain: "src/layers/storage/sqlite/sqliteThreadMain.ts"
     },
     // `feel` plays the arena template.
     resolve: { alias: { "hostless/games": join(root, "src/entries/games.ts") } }

@@ -37,12 +37,9 @@ const fetchNode = () => {
 
 /** Lays out `hostless-cli` as npm would install it. @param {string} directory */
 const install = (directory) => {
-  const { dependencies, files } = readJson("program/package.json")
+  const { files } = readJson("program/package.json")
   for (const name of ["package.json", ...files].filter((name) => existsSync(join(root, "program", name)))) {
     cpSync(join(root, "program", name), join(directory, name), { recursive: true })
-  }
-  for (const name of Object.keys(dependencies)) {
-    cpSync(join(root, "node_modules", name), join(directory, "node_modules", name), { recursive: true })
   }
   run(process.execPath, "program/pack.js", directory)
 }

@@ -57,7 +57,6 @@ describe("the packages", () => {
       "jose",
       "mime",
       "negotiator",
-      "node-sqlite3-wasm",
       "nostr-tools",
       "parse5",
       "range-parser",
@@ -72,9 +71,7 @@ describe("the packages", () => {
     for (const told of [version, program.version, create.version, create.dependencies["hostless-cli"]]) {
       assert.strictEqual(told, library.version)
     }
-    for (const [name, range] of Object.entries(program.dependencies)) {
-      assert.strictEqual(range, library.dependencies[name])
-    }
+    assert.isUndefined(program.dependencies)
   })
 
   it.each(["arena", "blank", "cards", "duel", "party", "swarm", "tick"])(

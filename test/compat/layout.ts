@@ -1,8 +1,8 @@
 /** Describes the structure of stored data, one field per line, without using the product's own readers. */
 import type { SchemaAST } from "effect"
-import sqlite from "node-sqlite3-wasm"
-import { readFileSync, rmSync } from "node:fs"
+import { readFileSync } from "node:fs"
 import { join } from "node:path"
+import { DatabaseSync } from "node:sqlite"
 import { filesIn } from "./project.ts"
 
 const tagOf = ({ propertySignatures }: SchemaAST.TypeLiteral): string => {
@@ -45,14 +45,13 @@ export const jsonFields = (value: unknown, path: string): ReadonlyArray<string> 
     : [`${path} ${value === null ? "null" : typeof value}`]
 
 const columns = (file: string): ReadonlyArray<string> => {
-  rmSync(`${file}.lock`, { recursive: true, force: true })
-  const database = new sqlite.Database(file)
+  const database = new DatabaseSync(file)
   try {
-    database.all("pragma locking_mode = exclusive")
-    return database.all(
+    database.exec("pragma locking_mode = exclusive")
+    return database.prepare(
       `select t.name || '.' || c.name || ' at ' || c.cid as line
        from sqlite_master as t, pragma_table_info(t.name) as c where t.type = 'table'`
-    ).map(({ line }) => String(line))
+    ).all().map(({ line }) => String(line))
   } finally {
     database.close()
   }

@@ -27,10 +27,6 @@ import { fresh } from "../../src/core/raft/Entry.ts"
 import { Raft } from "../../src/core/raft/Raft.ts"
 import { fromWire } from "../../src/layers/consensus/raft/RaftWire.ts"
 import { SnapshotReceiving } from "../../src/layers/consensus/raft/SnapshotTransfer.ts"
-import { StorageDatabase } from "../../src/layers/consensus/raft/StorageDatabase.ts"
-import { Refusal } from "../../src/layers/consensus/raft/StorageRefusal.ts"
-import { configurationOf, entryOf, type Row, snapshotOf } from "../../src/layers/consensus/raft/StorageRows.ts"
-import { stateOf } from "../../src/layers/consensus/raft/StorageState.ts"
 import * as DiscoveryTable from "../../src/layers/network/discovery/DiscoveryTable.ts"
 import * as HeartbeatIntake from "../../src/layers/network/health/HeartbeatIntake.ts"
 import * as NodeIdentityFixed from "../../src/layers/network/identity/NodeIdentityFixed.ts"
@@ -38,6 +34,10 @@ import type { LinkEnd, Wire } from "../../src/layers/network/links/Link.ts"
 import { LinkMesh } from "../../src/layers/network/links/LinkMesh.ts"
 import { decodeMessage } from "../../src/layers/network/links/LinkProtocol.ts"
 import * as MessageQueuesBounded from "../../src/layers/network/queues/MessageQueuesBounded.ts"
+import { StorageDatabase } from "../../src/layers/storage/raft/StorageDatabase.ts"
+import { Refusal } from "../../src/layers/storage/raft/StorageRefusal.ts"
+import { configurationOf, entryOf, type Row, snapshotOf } from "../../src/layers/storage/raft/StorageRows.ts"
+import { stateOf } from "../../src/layers/storage/raft/StorageState.ts"
 import { BullyMessage } from "../../src/protocol/Bully.ts"
 import { Command, Outcomes } from "../../src/protocol/Committed.ts"
 import { conversations } from "../../src/protocol/Conversation.ts"
@@ -58,7 +58,7 @@ import { MessageQueues } from "../../src/services/MessageQueues.ts"
 import { ClusterConfig } from "../../src/services/node/ClusterConfig.ts"
 import { idOf, introductionOf, nonce } from "../../src/tools/transportkit/LinkNodes.ts"
 import { inDirectory } from "../layers/consensus/raft/inDirectory.ts"
-import { layOut, withoutSyncs } from "../layers/consensus/raft/recordedDisk.ts"
+import { layOut } from "../layers/consensus/raft/recordedDisk.ts"
 import { someHistory } from "../layers/consensus/raft/storageModel.ts"
 import { endpoint } from "./endpoint.ts"
 import { listenForFaults } from "./faults.ts"
@@ -408,7 +408,7 @@ const storage: Target = {
 const pieceNames = ["raft.sqlite", "raft.mark"] as const
 let whole: ReadonlyMap<string, Buffer> | null = null
 
-/** Patches a storage's files with `[file, at, bytes]` edits. Refused files leak a little memory. */
+/** Patches a storage's files with `[file, at, bytes]` edits. */
 const pages: Target = {
   name: "storage pages",
   runsMax: 400,
@@ -433,18 +433,16 @@ const pages: Target = {
         )
       }
     }
-    inDirectory((directory) =>
-      withoutSyncs(() => {
-        layOut(directory, files)
-        try {
-          const database = new StorageDatabase(directory)
-          database.load()
-          database.close()
-        } catch (error) {
-          if (!(error instanceof Refusal)) throw error
-        }
-      })
-    )
+    inDirectory((directory) => {
+      layOut(directory, files)
+      try {
+        const database = new StorageDatabase(directory)
+        database.load()
+        database.close()
+      } catch (error) {
+        if (!(error instanceof Refusal)) throw error
+      }
+    })
   }
 }
 

@@ -9,16 +9,12 @@ import { beforeAll, inject } from "vitest"
 const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
 
 const sources = {
-  /** The storage's thread. */
-  storageThread: "../../src/layers/consensus/raft/storageThreadMain.ts",
-  /** The embedded cluster storage's thread. */
+  /** The thread of a SQLite file. */
   sqliteThread: "../../src/layers/storage/sqlite/sqliteThreadMain.ts",
   /** That thread on a disk that fails. */
   sqliteFaultyThread: "../layers/storage/sqlite/faultyThread.ts",
   /** A process that writes to a storage. */
   storageChild: "../layers/consensus/raft/storageChild.ts",
-  /** Preloaded by a process that should crash. */
-  storageFalling: "../layers/consensus/raft/storageFalling.ts",
   identityChild: "../layers/network/identity/identityChild.ts",
   udpLinkChild: "../layers/network/links/udpLinkChild.ts"
 }
@@ -39,7 +35,6 @@ export const children = (): (name: Child) => string => {
       input: Object.fromEntries(Object.entries(sources).map(([name, path]) => [name, here(path)])),
       platform: "node",
       tsconfig: false,
-      external: ["node-sqlite3-wasm"],
       logLevel: "silent",
       output: { dir: directory, entryFileNames: "[name].mjs", chunkFileNames: "[name]-[hash].mjs" }
     })

@@ -184,7 +184,8 @@ const replayDatabaseOf = ({ cluster = ClusterConfig.defaults.cluster, game, stor
     )
     : ReplayDatabaseSqlite.layer(
       `${EmbeddedStorage.fileIn(storage.dataDir, game.name, cluster)}.replays`,
-      game.replays !== undefined
+      game.replays !== undefined,
+      { thread: storage.thread }
     )
 
 const noPage = HttpServerResponse.text(

@@ -10,7 +10,7 @@ import { DetailedError } from "../node/DetailedError.ts"
  * - `version`: the data was written by a newer release.
  * - `locked`: another process is using it.
  * - `io`: a disk operation failed.
- * - `missing`: SQLite is not installed, or the log to recover or to join was not found.
+ * - `missing`: The log to recover or to join was not found.
  */
 export class RaftStorageError extends DetailedError<RaftStorageError>()("RaftStorageError", {
   reason: Schema.Literal("corrupt", "version", "locked", "io", "missing")

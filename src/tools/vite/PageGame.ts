@@ -2,7 +2,7 @@
 import { once } from "node:events"
 import { basename, dirname } from "node:path"
 import { pathToFileURL } from "node:url"
-import { Worker } from "node:worker_threads"
+import { MessageChannel, Worker } from "node:worker_threads"
 import type * as Vite from "vite"
 import * as GameImports from "./GameImports.ts"
 import * as PlainExports from "./PlainExports.ts"
@@ -30,14 +30,18 @@ const describer = new URL("../../../dist/tools/vite/GameDescription.js", import.
  * change all the time, and may never finish.
  */
 export const describeInThread = async (module: string, file: string): Promise<Descriptions> => {
-  const program =
-    `const { parentPort, workerData: { describer, file, url } } = process.getBuiltinModule("worker_threads")
-Promise.all([import(describer), import(url)]).then(([{ describeGames }, all]) => parentPort.postMessage(describeGames(all, file)))`
-  const workerData = { describer, file, url: pathToFileURL(module).href }
-  const thread = new Worker(program, { eval: true, workerData, stdout: true, stderr: true })
-  thread.on("error", () => {})
+  const program = `const { workerData: { describer, file, port, url } } = process.getBuiltinModule("worker_threads")
+Promise.all([import(describer), import(url)]).then(([{ describeGames }, all]) => port.postMessage(describeGames(all, file)))`
+  // Node's loader, and the rules themselves, may post to `parentPort`.
+  const { port1, port2 } = new MessageChannel()
+  const workerData = { describer, file, port: port2, url: pathToFileURL(module).href }
+  const thread = new Worker(program, { eval: true, workerData, transferList: [port2], stdout: true, stderr: true })
+  const failed = new AbortController()
+  thread.on("error", () => failed.abort())
   try {
-    return (await once(thread, "message", { signal: AbortSignal.timeout(patienceMs) }))[0]
+    return (await once(port1, "message", {
+      signal: AbortSignal.any([failed.signal, AbortSignal.timeout(patienceMs)])
+    }))[0]
   } catch {
     return {}
   } finally {

@@ -56,7 +56,7 @@ beforeAll(async () => {
 test("the program's package runs on its own", async () => {
   const installed = readdirSync(join(programDirectory, "node_modules")).filter((name) => !name.startsWith("."))
   const optional = new Set(["@node-datachannel", "detect-libc", "node-datachannel"])
-  assert.deepEqual(installed.filter((name) => !optional.has(name)).sort(), ["hostless-cli", "node-sqlite3-wasm"])
+  assert.deepEqual(installed.filter((name) => !optional.has(name)).sort(), ["hostless-cli"])
   assert.deepEqual(mapped(join(programDirectory, "node_modules", "hostless-cli")), [])
   const kept = ["--http-port", "0", "--data-dir", join(programDirectory, "data")]
   const args = ["play", "raftian", "--headless", "--bots", "2", ...kept]

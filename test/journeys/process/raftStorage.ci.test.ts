@@ -46,6 +46,6 @@ describe("the built Raft storage", () => {
   })
 
   slow(test)("has its thread among the program's files", () => {
-    assert.equal(output(`thread: ${JSON.stringify(join(dist, "program", "storageThreadMain.js"))}`), "[null,3]")
+    assert.equal(output(`thread: ${JSON.stringify(join(dist, "program", "sqliteThreadMain.js"))}`), "[null,3]")
   })
 })

@@ -9,10 +9,14 @@ import type { GameRoom, Leaderboard, LeaderboardOptions, OwnPlayer } from "../..
 import { leaderboardIn, playerIn } from "../../../src/browser/client/players.ts"
 import type { AnyGame } from "../../../src/entries/games.ts"
 import * as PlayersStored from "../../../src/layers/host/players/PlayersStored.ts"
-import * as PlayerDatabaseShared from "../../../src/layers/storage/sqlite/PlayerDatabaseShared.ts"
+import { createPlayerTables } from "../../../src/layers/storage/players/PlayerSchema.ts"
+import { problemOf } from "../../../src/layers/storage/sqlite/SqliteErrors.ts"
+import * as StatementOperations from "../../../src/layers/storage/sqlite/StatementOperations.ts"
 import { refuse, type ServerHooks } from "../../../src/server/index.ts"
 import { ofServer } from "../../../src/services/clients/Capacity.ts"
+import { ClusterStorageError } from "../../../src/services/cluster/ClusterStorage.ts"
 import { Supervisor } from "../../../src/services/node/Supervisor.ts"
+import { PlayerDatabase } from "../../../src/services/storage/PlayerDatabase.ts"
 import { WebStorage } from "../../layers/tab/evenings/Browser.ts"
 import { Thread, type World } from "../../layers/tab/evenings/World.ts"
 import type { JoinOptions } from "../harness/Driver.ts"
@@ -96,9 +100,28 @@ export class Stage {
 
 export const teamOf = ({ players }: Page): number => players.find(({ self }) => self)!.team!
 
+/** Without a thread, whose answers virtual time would not wait for. */
+const databaseIn = (file: string): Layer.Layer<never> =>
+  Layer.scoped(
+    PlayerDatabase,
+    Effect.gen(function*() {
+      const { operations } = StatementOperations.open(file, true, `PRAGMA synchronous = off; ${createPlayerTables}`)
+      yield* Effect.addFinalizer(() => Effect.sync(operations.close))
+      const attempt = <A>(run: () => A): Effect.Effect<A, ClusterStorageError> =>
+        Effect.try({
+          try: run,
+          catch: (error) => new ClusterStorageError({ reason: "away", detail: problemOf(file, error) })
+        })
+      return {
+        read: (statement) => attempt(() => operations.read(statement)),
+        write: (statements) => attempt(() => operations.write(statements))
+      }
+    })
+  )
+
 const servicesOf = (game: AnyGame, file: string): Layer.Layer<never> =>
   PlayersStored.layer(game, "test", () => Effect.die("no database")).pipe(
-    Layer.provide([PlayerDatabaseShared.layer(file), Layer.fresh(Supervisor.layer)])
+    Layer.provide([databaseIn(file), Layer.fresh(Supervisor.layer)])
   )
 
 export const staged = async (

@@ -1,7 +1,8 @@
 /** Raft storage in SQLite. It runs on a worker thread, so that syncing never delays a frame. */
 import { Deferred, Effect, Layer, type Scope } from "effect"
-import { fileURLToPath } from "node:url"
-import { Worker } from "node:worker_threads"
+import { join } from "node:path"
+import { serialize } from "node:v8"
+import type { ClusterStorageError } from "../../../services/cluster/ClusterStorage.ts"
 import {
   RaftStorage,
   RaftStorageError,
@@ -13,21 +14,16 @@ import { DiskHealth } from "../../../services/storage/DiskHealth.ts"
 import * as DirectoryLock from "../../network/identity/DirectoryLock.ts"
 import * as OwnDirectory from "../../network/identity/OwnDirectory.ts"
 import { expandHome } from "../../network/identity/UserPath.ts"
-import { isMissing } from "../../network/sockets/Missing.ts"
-import { messageOf } from "./StorageRefusal.ts"
-import { type Answer, packed, type Request } from "./StorageThread.ts"
+import type { Operations, Outcome } from "../../storage/raft/RaftOperations.ts"
+import * as SqliteWorker from "../../storage/sqlite/SqliteWorker.ts"
 
 export interface Options {
   /** A directory for this storage alone, created if missing. Only one process can use it at a time. */
   readonly directory: string
-  /** Path of the worker script. Defaults to the one built next to this module. */
+  /** Path of the worker script. Defaults to the one in this package. */
   readonly thread?: string | undefined
 }
 
-const built = fileURLToPath(new URL("./storageThreadMain.js", import.meta.url))
-const sqlite = "node-sqlite3-wasm"
-/** How long shutdown waits for a thread whose disk hangs. */
-const closeMs = 5_000
 /** How often a server repeats a write that its disk has refused. */
 const retryEveryMs = 500
 
@@ -37,7 +33,7 @@ const io = (detail: string): RaftStorageError => new RaftStorageError({ reason: 
 export const attempt = <A>(what: string, run: () => Promise<A>) =>
   Effect.tryPromise({
     try: run,
-    catch: (cause) => io(`${what} (${messageOf(cause)}). Choose a directory that this user can write to.`)
+    catch: (cause) => io(`${what} (${(cause as Error).message}). Choose a directory that this user can write to.`)
   })
 
 const claim = Effect.fnUntraced(function*(directory: string) {
@@ -52,70 +48,52 @@ const claim = Effect.fnUntraced(function*(directory: string) {
       : io(`${directory} cannot be locked (${detail}). Choose a directory that this user can write to.`))
 })
 
-type Asked = Effect.Effect<Answer, RaftStorageError>
-
-/** Starts the thread and returns a function that sends it requests. After one error, all later requests fail too. */
-const start = (directory: string, script: string): Effect.Effect<(request: Request) => Asked, never, Scope.Scope> =>
-  Effect.gen(function*() {
-    const worker = new Worker(script, { workerData: directory })
-    /** Pending callers, in request order. */
-    const waiting: Array<(answer: Asked) => void> = []
-    let failure: Asked | null = null
-    const over = yield* Deferred.make<never, RaftStorageError>()
-    const fail = (cause: Asked): void => {
-      failure ??= cause
-      Deferred.unsafeDone(over, Effect.zipRight(failure, Effect.never))
-      for (const resume of waiting.splice(0)) resume(failure)
+/** Cloning an entry would copy the whole buffer that it is a view of, so the writes get a buffer of their own. */
+const packed = (writes: ReadonlyArray<StoredWrite>): Uint8Array => {
+  const tip = writes.findLast((write) => write.tip !== undefined)?.tip
+  const plain: Array<StoredWrite> = writes.map(({ entries, hardState, keepTo, scrubs, snapshot }, at) => (
+    // The batch is one commit, so only its last tip matters.
+    {
+      entries,
+      hardState,
+      keepTo,
+      snapshot,
+      ...(scrubs && { scrubs }),
+      ...(tip !== undefined && at === writes.length - 1 && { tip })
     }
-    worker.on("message", (answer: Answer) => {
-      const failed = failureOf(answer)
-      if (failed === null) waiting.shift()?.(Effect.succeed(answer))
-      else fail(failed)
-    })
-    worker.on("error", (error) =>
-      fail(
-        isMissing(error, sqlite)
-          ? new RaftStorageError({
-            reason: "missing",
-            detail: `Storing a Raft log in ${directory} needs SQLite. Run "npm install ${sqlite}".`
-          })
-          : io(`The storage thread for ${directory} failed (${messageOf(error)}).`)
-      ))
-    worker.on("exit", () => fail(Effect.fail(io(`The storage thread for ${directory} has exited.`))))
-    const send = (request: Request): Asked =>
-      Effect.async((resume) => {
-        waiting.push(resume)
-        worker.postMessage(request, request._tag === "write" ? [request.writes.buffer as ArrayBuffer] : [])
-      })
-    const ask = (request: Request): Asked => Effect.suspend(() => failure ?? send(request))
-    yield* Effect.addFinalizer(() =>
-      Effect.zipRight(
-        apart(Effect.timeout(ask({ _tag: "close" }), closeMs)),
-        Effect.promise(() => worker.terminate())
-      )
-    )
-    // Report a failure even when no write is pending.
-    yield* supervised("storage thread", Deferred.await(over))
-    return (request) => Effect.uninterruptible(ask(request))
-  })
-
-/** The error in a response, or null. */
-const failureOf = (answer: Answer): Asked | null =>
-  answer._tag === "refused"
-    ? Effect.fail(new RaftStorageError({ reason: answer.reason, detail: answer.detail }))
-    : answer._tag === "broken"
-    ? Effect.die(new Error(answer.detail))
-    : null
+  ))
+  return serialize(plain)
+}
 
 const make = Effect.fnUntraced(function*(
-  { directory, thread = built }: Options
+  { directory, thread }: Options
 ): Effect.fn.Return<RaftStorageService, RaftStorageError, Scope.Scope> {
   yield* claim(directory)
-  const ask = yield* start(directory, thread)
+  const { ask, ended } = yield* SqliteWorker.make<Operations>(
+    { kind: "raft", file: join(directory, "raft.sqlite") },
+    thread
+  )
+  yield* Effect.addFinalizer(() => apart(Effect.timeout(ask("close"), SqliteWorker.closeMs)))
+  const asIo = Effect.mapError(({ detail }: ClusterStorageError) => io(detail))
+  const failed = yield* Deferred.make<never, RaftStorageError>()
+  // Report a failure even when no write is pending.
+  yield* supervised("storage thread", Effect.raceFirst(Deferred.await(failed), asIo(ended)))
+  const run = (request: Effect.Effect<Outcome, ClusterStorageError>): Effect.Effect<Outcome, RaftStorageError> =>
+    asIo(request).pipe(
+      Effect.flatMap((outcome) =>
+        outcome._tag === "refused"
+          ? Effect.fail(new RaftStorageError({ reason: outcome.reason, detail: outcome.detail }))
+          : outcome._tag === "broken"
+          ? Effect.die(new Error(outcome.detail))
+          : Effect.succeed(outcome)
+      ),
+      Effect.tapErrorCause((cause) => Deferred.failCause(failed, cause)),
+      Effect.uninterruptible
+    )
   const health = yield* DiskHealth
   const write = Effect.fnUntraced(function*(writes: ReadonlyArray<StoredWrite>) {
     while (true) {
-      const answer = yield* ask({ _tag: "write", writes: packed(writes) })
+      const answer = yield* run(ask("write", packed(writes)))
       if (answer._tag !== "unwritten") return yield* health?.report("Raft log", null) ?? Effect.void
       if (health === null) return yield* io(answer.detail)
       yield* health.report("Raft log", answer.problem)
@@ -123,7 +101,7 @@ const make = Effect.fnUntraced(function*(
     }
   })
   return {
-    load: Effect.map(ask({ _tag: "load" }), (answer) => answer._tag === "loaded" ? answer.stored : null),
+    load: Effect.map(run(ask("load")), (answer) => answer._tag === "loaded" ? answer.stored : null),
     write: (writes) => writes.length === 0 ? Effect.void : write(writes)
   }
 })

@@ -16,6 +16,7 @@ import * as LogsAside from "../../consensus/group/LogsAside.ts"
 import { defaults } from "../../consensus/raft/RaftLogOptions.ts"
 import * as RaftStorageSqlite from "../../consensus/raft/RaftStorageSqlite.ts"
 import { retry } from "../../network/queues/Retry.ts"
+import * as SqliteCopy from "../../storage/sqlite/SqliteCopy.ts"
 import { type Contents, contentsOf } from "./StoredLog.ts"
 
 const { attempt } = RaftStorageSqlite
@@ -28,7 +29,7 @@ const load = Effect.fnUntraced(function*(log: string, thread: RaftStorageSqlite.
   )
   yield* attempt(`${log} cannot be read`, async () => {
     for (const name of ["raft.mark", "raft.sqlite", "raft.sqlite-wal"]) {
-      if (existsSync(join(log, name))) await Fs.copyFile(join(log, name), join(directory, name))
+      if (existsSync(join(log, name))) await SqliteCopy.copyFile(join(log, name), join(directory, name))
     }
   })
   return yield* Layer.build(RaftStorageSqlite.layer({ directory, thread })).pipe(

@@ -3,8 +3,8 @@ import * as Fs from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { logOf, type VoterLog } from "../../../upgrade/runners/StorageLog.ts"
-import { readStorage, storedOf } from "../../consensus/raft/StorageDatabase.ts"
-import { filesIn, openToWrite, unlock } from "../../consensus/raft/StorageFiles.ts"
+import { readStorage, storedOf } from "../../storage/raft/StorageDatabase.ts"
+import { filesIn, openToWrite } from "../../storage/raft/StorageFiles.ts"
 import { logIn } from "./VoterDirectories.ts"
 
 /** The format of a log that has been converted. Earlier releases refuse it as that of a newer release. */
@@ -41,7 +41,6 @@ export const readCopy = (path: string): VoterFile | null => {
 /** Marks a log that has been read as converted, in one synced commit. Its entries stay as they are. Hold the lock. */
 export const mark = (path: string): void => {
   const { database } = filesIn(logIn(path))
-  unlock(database)
   const db = openToWrite(database)
   try {
     db.exec(`pragma user_version = ${convertedFormat}`)

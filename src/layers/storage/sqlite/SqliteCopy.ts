@@ -39,8 +39,8 @@ async function* chunksOf(handle: number): AsyncGenerator<Buffer> {
   }
 }
 
-/** `copyFile` would close a handle of its own, and the file's server may be in this process. */
-const copyDatabase = async (file: string, copy: string): Promise<void> => {
+/** Like `copyFile`, which would drop the lock of a file that is open in this process. */
+export const copyFile = async (file: string, copy: string): Promise<void> => {
   const handle = await promisify(open)(file, "r")
   try {
     await Fs.writeFile(copy, chunksOf(handle), { mode: 0o600 })
@@ -53,7 +53,7 @@ const copyWhole = async (file: string, copy: string): Promise<boolean> => {
   for (let left = attempts; left > 0; left--) {
     const before = await stampOf(file)
     await Fs.rm(`${copy}-wal`, { force: true })
-    await copyDatabase(file, copy)
+    await copyFile(file, copy)
     await Fs.copyFile(`${file}-wal`, `${copy}-wal`).catch(unlessMissing)
     if (await stampOf(file) === before) return true
   }

@@ -9,7 +9,8 @@ import { duePerPage, keptDays, movedEpoch, roomsPerCleanup } from "../../../prot
 import { ownRoomsMax } from "../../../protocol/OwnRoomOrder.ts"
 import type { DueQuery, DueRoom, JournalRow, NamesQuery, Registry, Search } from "../../../protocol/Registry.ts"
 import type { FoundRow, ListedRow, StoredListing } from "../StoredForms.ts"
-import { damaged, type SqliteFile } from "./SqliteFile.ts"
+import { damaged } from "./SqliteErrors.ts"
+import type { SqliteFile } from "./SqliteFile.ts"
 
 /** `hasEnded` is set on the snapshot of a room that has ended. */
 export type Row = JournalRules.Row<StoredListing> & { readonly hasEnded?: boolean }

@@ -1,28 +1,54 @@
-/** The worker thread that owns the embedded storage's file. `SqliteThread.ts` starts it. */
-import { parentPort, workerData } from "node:worker_threads"
-import { problemOf } from "./SqliteFile.ts"
-import { open } from "./SqliteOperations.ts"
-import type { Answer, Request, Start } from "./SqliteThread.ts"
+/** The worker thread that owns a SQLite file. `SqliteWorker.ts` starts it. */
+import { workerData } from "node:worker_threads"
+import { problemOf } from "./SqliteErrors.ts"
+import type { Answer, AnyOperations, Message, Request, Start, Task } from "./SqliteWorker.ts"
 
-const port = parentPort!
-const { file, format } = workerData as Start
-let opened: ReturnType<typeof open> | null = null
+interface Opened {
+  readonly operations: AnyOperations
+  /** The work that follows a write, and that its answer need not wait for. */
+  readonly maintain: () => void
+}
+
+/** Loads only the task's own code, because Raft's needs Effect and the others do not. */
+const openerOf = async (task: Task): Promise<() => Opened> => {
+  switch (task.kind) {
+    case "cluster": {
+      const { open } = await import("./SqliteOperations.ts")
+      return () => open(task.file, task.format)
+    }
+    case "raft": {
+      const { open } = await import("../raft/RaftOperations.ts")
+      return () => open(task.file)
+    }
+    case "statements": {
+      const { open } = await import("./StatementOperations.ts")
+      return () => open(task.file, task.isShared, task.setup)
+    }
+  }
+}
+
+const writes: ReadonlySet<string> = new Set(["append", "commit", "transfer", "write", "writePlayers"])
+
+const { port, task } = workerData as Start
+const open = await openerOf(task)
+let opened: Opened | null = null
 
 const answer = ([name, ...values]: Request): Answer => {
   try {
-    opened ??= open(file, format)
+    opened ??= open()
     return { value: (opened.operations[name] as (...all: ReadonlyArray<unknown>) => unknown)(...values) }
   } catch (error) {
-    return { problem: problemOf(file, error) }
+    return { problem: problemOf(task.file, error) }
   }
 }
 
 port.on("message", (request: Request) => {
   port.postMessage(answer(request))
-  if (!["append", "commit", "transfer", "writePlayers"].includes(request[0])) return
+  if (!writes.has(request[0])) return
   try {
     opened?.maintain()
-  } catch {
-    // The write-ahead log keeps the data, and this is tried again. If the disk stays full, a later write reports it.
+  } catch (error) {
+    // The write-ahead log keeps the data, and a later write tries again.
+    port.postMessage({ checkpointProblem: problemOf(task.file, error) } satisfies Message)
   }
 })

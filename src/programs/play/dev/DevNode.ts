@@ -210,7 +210,9 @@ export class DevNode {
     this.layer = Layer.mergeAll(
       this.timelines.layer,
       PlayerDatabaseShared.layer(resolve(playersFile)),
-      ReplayDatabaseSqlite.layer(join(dirname(rules.file), "replays.sqlite"), first.game.replays !== undefined)
+      ReplayDatabaseSqlite.layer(join(dirname(rules.file), "replays.sqlite"), first.game.replays !== undefined, {
+        isShared: true
+      })
     )
     const hooks: Development = { status: () => this.status, trying, showing, failed: this.failed }
     this.game = this.timelines.measured(withDevelopment(following(first.game, () => this.current.game), hooks))

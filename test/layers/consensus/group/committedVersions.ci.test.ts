@@ -28,7 +28,7 @@ import { varied } from "../../../setup/definition.ts"
 import { slow } from "../../../setup/slow.ts"
 import { inDirectory } from "../raft/inDirectory.ts"
 
-const thread = children()("storageThread")
+const thread = children()("sqliteThread")
 
 /** The state is the total of all taps. */
 const taps = (version: number, worth: number, name = "taps"): AnyGame =>

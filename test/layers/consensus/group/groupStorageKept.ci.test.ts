@@ -16,7 +16,7 @@ const self = PeerId.make("00000001-0000-4000-8000-000000000000")
 const begun = fresh(initial([self]))
 
 describe("a group in a directory", () => {
-  const thread = children()("storageThread")
+  const thread = children()("sqliteThread")
 
   /** One run of a node. */
   const life = <A, E>(directory: string, use: (storage: RaftGroupStorage["Type"]) => Effect.Effect<A, E>) =>

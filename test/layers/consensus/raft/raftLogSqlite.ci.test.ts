@@ -14,7 +14,7 @@ import { children } from "../../../setup/children.ts"
 import { linksOn } from "../../network/links/linkNodes.ts"
 import { Texts } from "./machines.ts"
 
-const thread = children()("storageThread")
+const thread = children()("sqliteThread")
 const voters = [1, 2, 3]
 
 const makeCluster = Effect.gen(function*() {

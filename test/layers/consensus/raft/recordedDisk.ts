@@ -1,12 +1,11 @@
 /**
- * Records the file system calls in a directory, and reconstructs the disk after any of them. A process kill keeps
+ * Reads the file system calls that `recordedDisk.c` has recorded, and reconstructs the disk after any of them. A process kill keeps
  * everything so far. A power failure keeps what was synced, plus an arbitrary part of the rest.
  */
 import Fs from "node:fs"
-import { syncBuiltinESMExports } from "node:module"
-import { basename, dirname, join } from "node:path"
+import { join } from "node:path"
 
-type Call =
+export type Call =
   | { readonly _tag: "make" | "unlink"; readonly name: string; readonly file: number }
   | { readonly _tag: "rename"; readonly name: string; readonly to: string }
   | { readonly _tag: "write"; readonly file: number; readonly at: number; readonly bytes: Buffer }
@@ -16,89 +15,31 @@ type Call =
   /** Marks that this many groups of writes have been acknowledged. */
   | { readonly _tag: "told"; readonly groups: number }
 
-/** Records everything that `use` does in a directory. `use` reports how many groups of writes were acknowledged. */
-export const record = (directory: string, use: (tell: (groups: number) => void) => void): ReadonlyArray<Call> => {
-  const { fsyncSync, ftruncateSync, openSync, renameSync, rmSync, unlinkSync, writeSync } = Fs
-  const calls: Array<Call> = []
+export const callsIn = (text: string): ReadonlyArray<Call> => {
   const files = new Map<string, number>()
-  const opened = new Map<number, number | "directory">()
-  let made = 0
-  const isHere = (path: Fs.PathLike): boolean => dirname(String(path)) === directory
-  const gone = (path: Fs.PathLike): void => {
-    const name = basename(String(path))
+  return text.split("\n").slice(0, -1).map((line, at): Call => {
+    const [call, name = "", number, hex = ""] = line.split("\t")
+    const bytes = Buffer.from(hex, "hex")
+    if (call === "told") return { _tag: "told", groups: Number(number) }
+    if (call === "sync" && name === "") return { _tag: "syncNames" }
+    if (call === "make") files.set(name, at)
     const file = files.get(name)
-    if (isHere(path) && file !== undefined) calls.push({ _tag: "unlink", name, file })
-    if (isHere(path)) files.delete(name)
-  }
-  Fs.openSync = (path, flags, mode) => {
-    const wasThere = Fs.existsSync(path)
-    const handle = openSync(path, flags, mode)
-    if (String(path) === directory) opened.set(handle, "directory")
-    else if (isHere(path)) {
-      const name = basename(String(path))
-      if (!wasThere) {
-        files.set(name, ++made)
-        calls.push({ _tag: "make", name, file: made })
-      } else if (flags === "w") calls.push({ _tag: "truncate", file: files.get(name)!, size: 0 })
-      opened.set(handle, files.get(name)!)
-    } else opened.delete(handle)
-    return handle
-  }
-  Fs.writeSync = ((handle: number, bytes: Uint8Array, from: number, length: number, at: number) => {
-    const file = opened.get(handle)
-    if (typeof file === "number") {
-      calls.push({ _tag: "write", file, at, bytes: Buffer.from(bytes.slice(from, from + length)) })
+    if (file === undefined) throw new Error(`The creation of ${name} was not recorded.`)
+    switch (call) {
+      case "make":
+      case "unlink":
+        return { _tag: call, name, file }
+      case "rename":
+        files.set(bytes.toString(), file)
+        return { _tag: call, name, to: bytes.toString() }
+      case "write":
+        return { _tag: call, file, at: Number(number), bytes }
+      case "truncate":
+        return { _tag: call, file, size: Number(number) }
+      default:
+        return { _tag: "sync", file }
     }
-    return writeSync(handle, bytes, from, length, at)
-  }) as typeof writeSync
-  Fs.ftruncateSync = (handle, size) => {
-    const file = opened.get(handle)
-    if (typeof file === "number") calls.push({ _tag: "truncate", file, size: Number(size ?? 0) })
-    ftruncateSync(handle, size)
-  }
-  Fs.fsyncSync = (handle) => {
-    const file = opened.get(handle)
-    if (file !== undefined) calls.push(file === "directory" ? { _tag: "syncNames" } : { _tag: "sync", file })
-    fsyncSync(handle)
-  }
-  Fs.renameSync = (from, to) => {
-    if (isHere(to)) {
-      calls.push({ _tag: "rename", name: basename(String(from)), to: basename(String(to)) })
-      files.set(basename(String(to)), files.get(basename(String(from)))!)
-      files.delete(basename(String(from)))
-    }
-    renameSync(from, to)
-  }
-  Fs.unlinkSync = (path) => {
-    gone(path)
-    unlinkSync(path)
-  }
-  Fs.rmSync = (path, options) => {
-    gone(path)
-    rmSync(path, options)
-  }
-  syncBuiltinESMExports()
-  try {
-    use((groups) => calls.push({ _tag: "told", groups }))
-  } finally {
-    Object.assign(Fs, { fsyncSync, ftruncateSync, openSync, renameSync, rmSync, unlinkSync, writeSync })
-    syncBuiltinESMExports()
-  }
-  // Node may have cached a recording function, and keep calling it.
-  return calls.slice()
-}
-
-/** Runs without real syncs, because throwaway copies need not be durable. */
-export const withoutSyncs = <A>(use: () => A): A => {
-  const { fsyncSync } = Fs
-  Fs.fsyncSync = () => {}
-  syncBuiltinESMExports()
-  try {
-    return use()
-  } finally {
-    Fs.fsyncSync = fsyncSync
-    syncBuiltinESMExports()
-  }
+  })
 }
 
 const changed = (content: Buffer, call: Call, keep: number): Buffer => {

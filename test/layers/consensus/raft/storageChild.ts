@@ -1,27 +1,25 @@
 /**
- * A process that writes to a storage: `storageChild.js THREAD DIRECTORY GROUPS`. It resumes the history from what is on
- * disk, and prints a line after each synced group.
+ * A process that writes to a new storage: `storageChild.js DIRECTORY GROUPS`. It prints a line after each group, and notes
+ * the synced ones among the calls that `recordedDisk.c` records.
  */
-import { writeSync } from "node:fs"
-import { Worker } from "node:worker_threads"
-import { type Answer, packed, type Request } from "../../../../src/layers/consensus/raft/StorageThread.ts"
+import { appendFileSync, writeSync } from "node:fs"
+import { join } from "node:path"
+import { serialize } from "node:v8"
+import { open, type Outcome } from "../../../../src/layers/storage/raft/RaftOperations.ts"
 import { someHistory } from "./storageModel.ts"
 
-const [thread, directory, groups] = process.argv.slice(2)
-const worker = new Worker(thread!, { workerData: directory })
+const [directory, groups] = process.argv.slice(2)
+const { operations } = open(join(directory!, "raft.sqlite"))
+const calls = process.env["RECORDED_CALLS"]
 
-const ask = (request: Request): Promise<Answer> =>
-  new Promise((resolve) => {
-    worker.once("message", resolve)
-    worker.postMessage(request, [])
-  })
-const say = (line: string): void => void writeSync(1, `${line}\n`)
+const print = (outcome: Outcome, group: number): void =>
+  void writeSync(1, `${outcome._tag} ${outcome._tag === "refused" ? outcome.reason : group}\n`)
 
-const answer = await ask({ _tag: "load" })
-say(answer._tag)
-for (const [i, group] of someHistory(Number(groups)).entries()) {
-  const answer = await ask({ _tag: "write", writes: packed(group) })
-  say(answer._tag === "refused" ? `refused ${answer.reason}` : `${answer._tag} ${i + 1}`)
-  if (answer._tag !== "written") break
+print(operations.load(), 0)
+for (const [at, group] of someHistory(Number(groups)).entries()) {
+  const outcome = operations.write(serialize(group))
+  print(outcome, at + 1)
+  if (outcome._tag !== "written") break
+  if (calls !== undefined) appendFileSync(calls, `told\t\t${at + 1}\t\n`)
 }
-say((await ask({ _tag: "close" }))._tag)
+operations.close()

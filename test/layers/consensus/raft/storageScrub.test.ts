@@ -1,9 +1,9 @@
-import sqlite from "node-sqlite3-wasm"
 import * as Fs from "node:fs"
 import { join } from "node:path"
+import { DatabaseSync } from "node:sqlite"
 import { assert, it } from "vitest"
 import { initial } from "../../../../src/core/raft/Configuration.ts"
-import { StorageDatabase } from "../../../../src/layers/consensus/raft/StorageDatabase.ts"
+import { StorageDatabase } from "../../../../src/layers/storage/raft/StorageDatabase.ts"
 import { inDirectory } from "./inDirectory.ts"
 
 const secret = "ada@example.com"
@@ -11,9 +11,7 @@ const hardState = { term: 1, vote: null, commit: 0 }
 const entryAt = (index: number, text: string) => ({ _tag: "command", index, term: 1, data: Buffer.from(text) }) as const
 
 const hasSecret = (directory: string): boolean =>
-  Fs.readdirSync(directory).some((name) =>
-    !name.endsWith(".lock") && Fs.readFileSync(join(directory, name)).includes(secret)
-  )
+  Fs.readdirSync(directory).some((name) => Fs.readFileSync(join(directory, name)).includes(secret))
 
 /** Writes the secret into entries of many sizes, and replaces them with a snapshot. */
 const compacted = (directory: string, scrubs: boolean): StorageDatabase => {
@@ -44,7 +42,7 @@ it("a scrub leaves nothing of the replaced entries in the open files", () =>
 it("a scrub that a crash has prevented is done at the next start", () =>
   inDirectory((directory) => {
     compacted(directory, false).close()
-    const raw = new sqlite.Database(join(directory, "raft.sqlite"))
+    const raw = new DatabaseSync(join(directory, "raft.sqlite"))
     raw.exec("pragma locking_mode = exclusive; create table scrub (id integer primary key)")
     raw.close()
     assert.isTrue(hasSecret(directory))

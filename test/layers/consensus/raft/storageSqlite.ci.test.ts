@@ -1,20 +1,21 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Effect, type Scope } from "effect"
-import sqlite from "node-sqlite3-wasm"
 import * as Fs from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
+import { DatabaseSync } from "node:sqlite"
 import * as RaftStorageSqlite from "../../../../src/layers/consensus/raft/RaftStorageSqlite.ts"
-import { StorageDatabase } from "../../../../src/layers/consensus/raft/StorageDatabase.ts"
-import { Refusal } from "../../../../src/layers/consensus/raft/StorageRefusal.ts"
+import { StorageDatabase } from "../../../../src/layers/storage/raft/StorageDatabase.ts"
+import { Refusal } from "../../../../src/layers/storage/raft/StorageRefusal.ts"
 import { children } from "../../../setup/children.ts"
 import { soaked } from "../../../setup/soak.ts"
+import { queryFromOutside } from "../../storage/sqlite/neighbours.ts"
 import { inDirectory } from "./inDirectory.ts"
-import { layOut, withoutSyncs } from "./recordedDisk.ts"
+import { layOut } from "./recordedDisk.ts"
 import { conformance, equal, life } from "./storageConformance.ts"
-import { idOf, someHistory, statesOf } from "./storageModel.ts"
+import { idOf, someHistory, statesOf, writeOf } from "./storageModel.ts"
 
-const thread = children()("storageThread")
+const thread = children()("sqliteThread")
 
 const directory: Effect.Effect<string, never, Scope.Scope> = Effect.acquireRelease(
   Effect.sync(() => Fs.mkdtempSync(join(tmpdir(), "hostless-test-"))),
@@ -34,7 +35,7 @@ const filesOf = (open: boolean): ReadonlyMap<string, Buffer> =>
     const database = new StorageDatabase(directory)
     for (const group of groups) database.write(group)
     if (!open) database.close()
-    const names = Fs.readdirSync(directory).filter((name) => !name.endsWith(".lock"))
+    const names = Fs.readdirSync(directory)
     const files = new Map(names.map((name) => [name, Fs.readFileSync(join(directory, name))] as const))
     if (open) database.close()
     return files
@@ -42,24 +43,22 @@ const filesOf = (open: boolean): ReadonlyMap<string, Buffer> =>
 
 /** Opens these files. Returns the reason if they are refused, and otherwise asserts that nothing is missing. */
 const verdict = (files: ReadonlyMap<string, Buffer>): string =>
-  inDirectory((directory) =>
-    withoutSyncs(() => {
-      layOut(directory, files)
-      try {
-        const database = new StorageDatabase(directory)
-        equal(database.load(), whole!)
-        database.close()
-        return "whole"
-      } catch (error) {
-        if (!(error instanceof Refusal)) throw error
-        assert.include(error.message, directory)
-        for (const [name, content] of files) {
-          assert.isTrue(Fs.readFileSync(join(directory, name)).equals(content), `${name} was changed`)
-        }
-        return error.reason
+  inDirectory((directory) => {
+    layOut(directory, files)
+    try {
+      const database = new StorageDatabase(directory)
+      equal(database.load(), whole!)
+      database.close()
+      return "whole"
+    } catch (error) {
+      if (!(error instanceof Refusal)) throw error
+      assert.include(error.message, directory)
+      for (const [name, content] of files) {
+        assert.isTrue(Fs.readFileSync(join(directory, name)).equals(content), `${name} was changed`)
       }
-    })
-  )
+      return error.reason
+    }
+  })
 
 /** The number of positions at which each file is truncated. */
 const cuts = soaked(8, 40)
@@ -117,7 +116,7 @@ describe("a Raft storage in SQLite", () => {
       "corrupt"
     )
     const other = inDirectory((directory) => {
-      const db = new sqlite.Database(join(directory, "x"))
+      const db = new DatabaseSync(join(directory, "x"))
       db.exec("create table state (a); insert into state values (1)")
       db.close()
       return Fs.readFileSync(join(directory, "x"))
@@ -143,6 +142,24 @@ describe("a Raft storage in SQLite", () => {
     })
     assert.strictEqual(verdict(changedIn(filesOf(false), "raft.sqlite", () => before)), "corrupt")
   })
+
+  it.scoped("locks other SQLite programs out, and stores nothing more once its write-ahead log is deleted", () =>
+    Effect.gen(function*() {
+      const path = yield* directory
+      const file = join(path, "raft.sqlite")
+      yield* life(layerIn(path), (storage) =>
+        Effect.gen(function*() {
+          yield* storage.load
+          for (const group of groups) yield* storage.write(group)
+          assert.strictEqual(queryFromOutside(file), "database is locked")
+          Fs.rmSync(`${file}-wal`)
+          const { detail, reason } = yield* Effect.flip(storage.write([writeOf(whole!, 8)]))
+          assert.strictEqual(reason, "io")
+          assert.include(detail, `${file}-wal was deleted`)
+          const killed = new Map(["raft.mark", "raft.sqlite"].map((name) => [name, Fs.readFileSync(join(path, name))]))
+          assert.strictEqual(verdict(killed), "whole")
+        }))
+    }))
 
   it.scoped("is opened by one owner at a time", () =>
     Effect.gen(function*() {

@@ -23,7 +23,7 @@ import { idOf } from "../../node/mesh/cluster.ts"
 import { storeOf040 } from "./earlierLogs.ts"
 import { countIn, counting } from "./upgrading.ts"
 
-const thread = children()("storageThread")
+const thread = children()("sqliteThread")
 const [v1, v2, v3] = [counting(1), counting(2), counting(3)]
 const undoing = { ...v1, undoVersion: 3 }
 const failing = counting(2, { migrations: { 1: () => ({ v2: { taps: "many" } }) } })

@@ -1,9 +1,9 @@
 /** The embedded storage's file: ownership, damage, crashes, a full disk, erasure and retention. */
-import { Clock, Effect, Layer } from "effect"
-import sqlite from "node-sqlite3-wasm"
+import { Clock, Effect, Layer, Logger, LogLevel } from "effect"
 import { execFileSync } from "node:child_process"
 import * as Fs from "node:fs"
 import { dirname, join } from "node:path"
+import { DatabaseSync } from "node:sqlite"
 import { assert, beforeAll, describe, inject, it, vi } from "vitest"
 import * as PrivateFiles from "../../../../src/layers/http/assets/PrivateFiles.ts"
 import * as PublicFiles from "../../../../src/layers/http/assets/PublicFiles.ts"
@@ -52,9 +52,14 @@ const refusalOf = async (layer: ReturnType<typeof place>["layer"]): Promise<stri
 }
 
 const change = (sql: string) => (file: string): void => {
-  const db = new sqlite.Database(file)
+  const db = new DatabaseSync(file)
   db.exec(`pragma locking_mode = exclusive; ${sql}`)
   db.close()
+}
+
+const replace = (path: string, content: Buffer | string): void => {
+  Fs.writeFileSync(`${path}.next`, content)
+  Fs.renameSync(`${path}.next`, path)
 }
 
 describe("the embedded storage's file", () => {
@@ -124,6 +129,58 @@ describe("the embedded storage's file", () => {
     assert.equal((await run((await open(layer)).registry)).joined, 1)
   })
 
+  it.each<[string, (file: string) => void, RegExp]>([
+    ["log is deleted", (file) => Fs.rmSync(`${file}-wal`), /-wal was deleted or replaced.*rescued/],
+    ["log is replaced", (file) => replace(`${file}-wal`, ""), /-wal was deleted or replaced.*rescued/],
+    ["file is replaced", (file) => replace(file, Fs.readFileSync(file)), /sqlite was deleted, moved or replaced/]
+  ])("acknowledges nothing more, and has lost nothing, once its %s", async (_, spoil, message) => {
+    const { file, layer, layerAt } = place()
+    const storage = await open(layer)
+    const epoch = await takeOver(storage)
+    const rows = [1, 2, 3].map((seq) => rowOf("a", epoch, seq, seq === 1))
+    await run(storage.append(group, rows.slice(0, 2)))
+    spoil(file)
+    for (const write of [storage.append(group, rows.slice(2)), storage.probe!]) {
+      assert.match((await run(Effect.flip<unknown, ClusterStorageError, never>(write))).detail, message)
+    }
+    const killed = join(temporaryDirectory(), "data")
+    Fs.cpSync(dirname(file), killed, { recursive: true, filter: (path) => !path.endsWith(".owner") })
+    await storage.close()
+    for (const path of [join(killed, "rooms.sqlite"), file]) {
+      assert.deepEqual(await journalOf(await open(layerAt(path)), "a"), rows.slice(0, 2))
+    }
+  })
+
+  it("acknowledges nothing once its directory is deleted", async () => {
+    const { file, layer } = place()
+    const storage = await open(layer)
+    const epoch = await takeOver(storage)
+    Fs.rmSync(dirname(file), { recursive: true })
+    const { detail } = await run(Effect.flip(storage.append(group, [rowOf("a", epoch, 1, true)])))
+    assert.include(detail, `${file} was deleted`)
+  })
+
+  it("logs a checkpoint that fails, and keeps the writes", async () => {
+    const { file, layer } = place()
+    const warnings: Array<unknown> = []
+    const logger = Logger.make(({ annotations, message }) =>
+      void warnings.push([message, Object.fromEntries(annotations)])
+    )
+    const storage = await open(
+      Layer.provide(layer, [Logger.replace(Logger.defaultLogger, logger), Logger.minimumLogLevel(LogLevel.Warning)])
+    )
+    const epoch = await takeOver(storage)
+    // The lock does not keep out the app's own connections.
+    using reader = new DatabaseSync(file)
+    reader.exec("begin; select * from rooms")
+    for (let seq = 1; seq <= 7; seq++) {
+      assert.isTrue(await run(storage.append(group, [rowOf("a", epoch, seq, seq === 1, Buffer.alloc(1_000_000))])))
+    }
+    assert.lengthOf(await journalOf(storage, "a"), 7)
+    const cause = `Cannot use ${file}: another connection is reading it.`
+    assert.deepEqual(warnings, [[["checkpoint failed"], { file, cause }]])
+  })
+
   it("is refused by another game", async () => {
     const layerOf = (game: string) => ClusterStorageSqlite.layer({ file, game, thread: child("sqliteThread") })
     const { file } = place()
@@ -153,15 +210,16 @@ describe("the embedded storage's file", () => {
     assert.deepEqual(await journalOf(storage, "a"), rows)
   })
 
-  it("continues the write-ahead log that the WebAssembly driver of earlier releases has left", async () => {
+  it("continues the write-ahead log, and ignores the lock, that the driver of earlier releases has left", async () => {
     const { file, layer, layerAt } = place()
     const first = await open(layer)
     await takeOver(first)
     await first.close()
-    const earlier = new sqlite.Database(file)
+    const earlier = new DatabaseSync(file)
     earlier.exec("pragma locking_mode = exclusive; update registry set json = json_set(json, '$.joined', 41)")
     const left = join(temporaryDirectory(), "data")
     Fs.cpSync(dirname(file), left, { recursive: true })
+    Fs.mkdirSync(join(left, "rooms.sqlite.lock"))
     earlier.close()
     assert.equal((await run((await open(layerAt(join(left, "rooms.sqlite")))).registry)).joined, 41)
   })

@@ -1,5 +1,6 @@
 /** The errors with which the storage thread refuses to continue. */
 import type { RaftStorageError } from "../../../services/consensus/RaftStorage.ts"
+import * as SqliteErrors from "../sqlite/SqliteErrors.ts"
 
 export class Refusal extends Error {
   /** `advice` is for a node that wants to run on this storage. */
@@ -33,8 +34,12 @@ export const tooNew = (path: string, version: number): Refusal =>
   )
 
 export const refused = (path: string, cause: unknown): Refusal =>
-  new Refusal(
-    "io",
-    `${path} cannot be used (${messageOf(cause)}).`,
-    "Check that the disk is healthy, writable and not full, then restart this node."
-  )
+  SqliteErrors.faultOf(cause) === "locked"
+    ? new Refusal("locked", SqliteErrors.problemOf(path, cause), "Then start this node again.")
+    : cause instanceof SqliteErrors.Loss
+    ? new Refusal("io", cause.problem, cause.advice)
+    : new Refusal(
+      "io",
+      `${path} cannot be used (${messageOf(cause)}).`,
+      "Check that the disk is healthy, writable and not full, then restart this node."
+    )

@@ -3,19 +3,21 @@
  * votes twice in a term.
  */
 import { strict as assert } from "node:assert"
-import { spawn } from "node:child_process"
-import { describe, test } from "vitest"
+import { execFileSync, spawn } from "node:child_process"
+import { readdirSync, readFileSync, realpathSync } from "node:fs"
+import { join } from "node:path"
+import { beforeAll, describe, inject, test } from "vitest"
 import type { Stored } from "../../../../src/core/raft/Entry.ts"
-import { StorageDatabase } from "../../../../src/layers/consensus/raft/StorageDatabase.ts"
+import { StorageDatabase } from "../../../../src/layers/storage/raft/StorageDatabase.ts"
 import { children } from "../../../setup/children.ts"
 import { slow } from "../../../setup/slow.ts"
 import { soaked } from "../../../setup/soak.ts"
 import { inDirectory } from "./inDirectory.ts"
-import { filesAfter, layOut, record, withoutSyncs } from "./recordedDisk.ts"
+import { type Call, callsIn, filesAfter, layOut } from "./recordedDisk.ts"
 import { applied, someHistory, statesOf, writeOf } from "./storageModel.ts"
 
-const built = children()
-const [child, falling, thread] = [built("storageChild"), built("storageFalling"), built("storageThread")]
+const child = children()("storageChild")
+const library = join(inject("scratch"), "recordedDisk.so")
 
 const groups = someHistory(soaked(4, 9))
 const states = statesOf(groups)
@@ -35,7 +37,7 @@ const found = (directory: string): Stored | null => {
 
 /** `told` is the number of acknowledged groups. One more may have been in progress. */
 const check = (directory: string, told: number, where: string): void => {
-  const stored = withoutSyncs(() => found(directory))
+  const stored = found(directory)
   const possible = states.slice(told, told + 2)
   assert.ok(
     possible.some((state) => isSame(stored, state)),
@@ -58,14 +60,35 @@ const chances = (seed: number): () => number => {
   return () => (state = state * 48_271 % 2_147_483_647) / 2_147_483_647
 }
 
-const calls = inDirectory((directory) =>
-  record(directory, (tell) => {
-    const database = new StorageDatabase(directory)
-    groups.forEach((group, i) => {
-      database.write(group)
-      tell(i + 1)
+/** Runs a process on `recordedDisk.c`, and returns its output and exit status. */
+const run = (
+  directory: string,
+  count: number,
+  env: Readonly<Record<string, string>>
+): Promise<{ lines: ReadonlyArray<string>; signal: string | null }> =>
+  new Promise((resolve, reject) => {
+    const real = realpathSync(directory)
+    const writer = spawn(process.execPath, [child, real, String(count)], {
+      stdio: ["ignore", "pipe", "inherit"],
+      env: { ...process.env, ...env, LD_PRELOAD: library, RECORDED_DISK: real }
     })
-    database.close()
+    let said = ""
+    writer.stdout.on("data", (data) => said += data)
+    writer.on("error", reject)
+    writer.on("close", (_, signal) => resolve({ lines: said.trim().split("\n"), signal }))
+  })
+
+let calls: ReadonlyArray<Call> = []
+beforeAll(() =>
+  inDirectory(async (directory) => {
+    execFileSync("gcc", ["-shared", "-fPIC", "-o", library, join(import.meta.dirname, "recordedDisk.c")])
+    const recording = join(inject("scratch"), "recordedCalls.txt")
+    await run(directory, groups.length, { RECORDED_CALLS: recording })
+    calls = callsIn(readFileSync(recording, "utf8"))
+    assert.equal(toldAfter(calls.length), groups.length)
+    // No call has escaped the recording.
+    const files = new Map(readdirSync(directory).map((name) => [name, readFileSync(join(directory, name))]))
+    assert.deepEqual(filesAfter(calls, calls.length), files)
   })
 )
 
@@ -94,20 +117,6 @@ describe("a Raft storage keeps acknowledged writes", () => {
   /** Each start takes a while. */
   const few = soaked(1, 2)
 
-  /** Runs a process that crashes as instructed, and returns its output and exit status. */
-  const run = (directory: string, fall: string): Promise<{ lines: ReadonlyArray<string>; signal: string | null }> =>
-    new Promise((resolve, reject) => {
-      const process_ = spawn(
-        process.execPath,
-        ["--import", falling, child, thread, directory, String(few)],
-        { stdio: ["ignore", "pipe", "inherit"], env: { ...process.env, FALL: fall } }
-      )
-      let said = ""
-      process_.stdout.on("data", (data) => said += data)
-      process_.on("error", reject)
-      process_.on("close", (_, signal) => resolve({ lines: said.trim().split("\n"), signal }))
-    })
-
   const toldIn = (lines: ReadonlyArray<string>): number =>
     lines.reduce((told, line) => line.startsWith("written ") ? Number(line.slice(8)) : told, 0)
 
@@ -116,7 +125,7 @@ describe("a Raft storage keeps acknowledged writes", () => {
     let falls = 0
     const next = async (how: string, at: number): Promise<void> => {
       const signal = await inDirectory(async (directory) => {
-        const { lines, signal } = await run(directory, `${how} ${at}`)
+        const { lines, signal } = await run(directory, few, { FALL: `${how} ${at}` })
         check(directory, toldIn(lines), `killed ${how} sync ${at}`)
         return signal
       })
@@ -131,8 +140,8 @@ describe("a Raft storage keeps acknowledged writes", () => {
   test("on a full disk, where it reports the error and stops writing", async () => {
     for (const at of [1, 10]) {
       await inDirectory(async (directory) => {
-        const { lines } = await run(directory, `full ${at}`)
-        assert.ok(lines.includes("refused io") || lines[0] === "refused", lines.join(", "))
+        const { lines } = await run(directory, few, { FALL: `full ${at}` })
+        assert.ok(/^(?:refused io|unwritten \d+)$/.test(lines.at(-1)!), lines.join(", "))
         check(directory, toldIn(lines), `full at sync ${at}`)
       })
     }

@@ -1,15 +1,16 @@
 /**
  * Raft storage in a directory: one SQLite database, its write-ahead log and a mark file. Synchronous;
- * `storageThreadMain.ts` runs it on a worker thread. The caller must hold the directory lock.
+ * `RaftOperations.ts` runs it on a worker thread. The caller must hold the directory lock.
  *
  * In WAL mode a commit takes one sync; with a rollback journal it would take three or four.
  */
-import sqlite, { type Database, type Statement } from "node-sqlite3-wasm"
 import * as Fs from "node:fs"
 import { initial } from "../../../core/raft/Configuration.ts"
 import type { Entry, HardState, Snapshot, Stored } from "../../../core/raft/Entry.ts"
 import type { StoredWrite } from "../../../services/consensus/RaftStorage.ts"
-import { applicationId, create, type Files, filesIn, formatVersion, openToWrite, unlock } from "./StorageFiles.ts"
+import { SqliteConnection } from "../sqlite/SqliteConnection.ts"
+import { Damage, faultOf } from "../sqlite/SqliteErrors.ts"
+import { applicationId, create, type Files, filesIn, formatVersion, openToWrite } from "./StorageFiles.ts"
 import * as StorageMark from "./StorageMark.ts"
 import { damaged, messageOf, Refusal, refused, tooNew, Unwritten } from "./StorageRefusal.ts"
 import { columnsOf, entryOf, type Row, snapshotOf, sumOf, sumOfSnapshot, textOf } from "./StorageRows.ts"
@@ -26,9 +27,6 @@ interface Read {
 /** For a node that has never stored a snapshot. */
 const noSnapshot: Snapshot = { index: 0, term: 0, configuration: initial([]), data: new Uint8Array(0) }
 
-/** SQLite errors that indicate a disk problem rather than a damaged file. */
-const ofTheDisk = /disk i\/o error|database or disk is full|readonly|could not open|unable to open|out of memory/i
-
 /**
  * Reads and verifies a whole storage without modifying it. Any damage causes a refusal.
  *
@@ -43,27 +41,18 @@ export const readStorage = ({ database, mark: markFile }: Files, formatMax: numb
       throw damaged(database, "the file is missing")
     }
     if (mark === null) throw damaged(markFile, "the file is missing")
-    unlock(database)
     if (Fs.statSync(database).size === 0) throw damaged(database, "the file is empty")
-    const db = new sqlite.Database(database, { readOnly: true })
-    const whole = readAll(db, database, mark, formatMax)
-    // A refused database stays open until the thread exits, because closing it would make SQLite delete an unreadable
-    // write-ahead log.
-    db.close()
-    return whole
+    return SqliteConnection.inspect(database, (db) => readAll(db, database, mark, formatMax))
   } catch (cause) {
     if (cause instanceof Refusal) throw cause
-    const message = messageOf(cause)
-    throw (cause as NodeJS.ErrnoException).code !== undefined || ofTheDisk.test(message)
-      ? refused(database, cause)
-      : damaged(database, message)
+    const fault = faultOf(cause)
+    if (fault !== null && fault !== "damaged" && fault !== "statement") throw refused(database, cause)
+    throw damaged(database, cause instanceof Damage ? cause.finding : messageOf(cause))
   }
 }
 
-const readAll = (db: Database, file: string, mark: StorageMark.Mark, formatMax: number): Read => {
-  const pragma = (name: string) => Object.values((db.get(`pragma ${name}`) ?? {}) as Row)[0]
-  // Without this, reading the write-ahead log needs shared memory, which the driver does not support.
-  pragma("locking_mode = exclusive")
+const readAll = (db: SqliteConnection, file: string, mark: StorageMark.Mark, formatMax: number): Read => {
+  const pragma = (name: string) => Object.values(db.all<Row>(`pragma ${name}`)[0] ?? {})[0]
   if (pragma("application_id") !== applicationId) throw damaged(file, "not a hostless database")
   const version = pragma("user_version")
   if (typeof version !== "number" || version < 1) throw damaged(file, "no format version")
@@ -71,7 +60,7 @@ const readAll = (db: Database, file: string, mark: StorageMark.Mark, formatMax: 
   const verdict = pragma("integrity_check(1)")
   if (verdict !== "ok") throw damaged(file, String(verdict))
 
-  const states = db.all("select * from state") as Array<Row>
+  const states = db.all<Row>("select * from state")
   const state = states.length === 1 ? stateOf(states[0]!) : null
   if (state === null) throw damaged(file, "checksum mismatch in the state row")
   const isBehind = state.writes < mark.writes || (state.writes === mark.writes && sumOfState(state) !== mark.sum)
@@ -86,14 +75,14 @@ const readAll = (db: Database, file: string, mark: StorageMark.Mark, formatMax: 
 }
 
 /** A damaged tip is left out, because it can be computed again from the log. */
-const readTip = (db: Database): Pick<Stored, "tip"> => {
-  if (db.get("select 1 from sqlite_master where name = 'tip'") === null) return {}
-  const { data, sum } = (db.get("select * from tip") ?? {}) as Row
+const readTip = (db: SqliteConnection): Pick<Stored, "tip"> => {
+  if (db.all("select 1 from sqlite_master where name = 'tip'").length === 0) return {}
+  const { data, sum } = db.all<Row>("select * from tip")[0] ?? {}
   return data instanceof Uint8Array && sum === sumOf([], data) ? { tip: data } : {}
 }
 
-const readSnapshot = (db: Database, file: string, state: State): Snapshot => {
-  const rows = db.all("select * from snapshot") as Array<Row>
+const readSnapshot = (db: SqliteConnection, file: string, state: State): Snapshot => {
+  const rows = db.all<Row>("select * from snapshot")
   if (rows.length === 0 && state.snapshotSum === 0 && state.snapshotIndex === 0) return noSnapshot
   const snapshot = rows.length === 1 ? snapshotOf(rows[0]!) : null
   const fits = snapshot !== null && rows[0]!["sum"] === state.snapshotSum &&
@@ -102,22 +91,17 @@ const readSnapshot = (db: Database, file: string, state: State): Snapshot => {
   return snapshot
 }
 
-const readEntries = (db: Database, file: string, state: State): ReadonlyArray<Entry> => {
+const readEntries = (db: SqliteConnection, file: string, state: State): ReadonlyArray<Entry> => {
   const entries: Array<Entry> = []
   let sum = state.baseSum
-  const statement = db.prepare("select * from entries order by id")
-  try {
-    for (const row of statement.iterate() as IterableIterator<Row>) {
-      const entry = entryOf(row, sum)
-      const index = state.snapshotIndex + entries.length + 1
-      if (entry === null || entry.index !== index || entry.term > state.term) {
-        throw damaged(file, `entry ${index} is invalid`)
-      }
-      sum = row["sum"] as number
-      entries.push(entry)
+  for (const row of db.all<Row>("select * from entries order by id")) {
+    const entry = entryOf(row, sum)
+    const index = state.snapshotIndex + entries.length + 1
+    if (entry === null || entry.index !== index || entry.term > state.term) {
+      throw damaged(file, `entry ${index} is invalid`)
     }
-  } finally {
-    statement.finalize()
+    sum = row["sum"] as number
+    entries.push(entry)
   }
   const last = state.snapshotIndex + entries.length
   if (last !== state.lastIndex || sum !== state.lastSum) throw damaged(file, `the entries end unexpectedly at ${last}`)
@@ -147,10 +131,8 @@ export const storedOf = (read: Read | null): Stored | null =>
 export class StorageDatabase {
   private stored: Stored | null
   private readonly files: Files
-  private readonly db: Database
+  private readonly db: SqliteConnection
   private readonly mark: StorageMark.Marker
-  private insertEntry: Statement
-  private updateState: Statement
   private state: State
   private hasTipTable = false
   private owesScrub = false
@@ -168,8 +150,6 @@ export class StorageDatabase {
       // A commit that a crash left unsynced has been read too, and opening for writing has now synced it.
       this.setMark()
       if (this.db.all(findScrub).length > 0) this.scrub()
-      this.insertEntry = this.db.prepare(insertEntry)
-      this.updateState = this.db.prepare(updateState)
     } catch (cause) {
       throw refused(this.files.database, cause)
     }
@@ -193,57 +173,47 @@ export class StorageDatabase {
     const { hasTipTable, state: before } = this
     let isCommitted = false
     try {
-      this.db.exec("begin immediate")
-      for (const write of writes) this.apply(write)
-      if (this.state === before) return this.db.exec("rollback")
-      this.addTipTable()
-      this.state = { ...this.state, writes: this.state.writes + 1 }
-      this.updateState.run(valuesOf(this.state))
-      this.owesScrub ||= writes.some((write) => write.scrubs)
-      if (this.owesScrub) this.db.exec(requestScrub)
-      this.db.exec("commit")
+      this.db.transaction(() => {
+        for (const write of writes) this.apply(write)
+        if (this.state === before) return
+        this.addTipTable()
+        this.state = { ...this.state, writes: this.state.writes + 1 }
+        this.db.run(updateState, valuesOf(this.state))
+        this.owesScrub ||= writes.some((write) => write.scrubs)
+        if (this.owesScrub) this.db.exec(requestScrub)
+      })
+      if (this.state === before) return
       isCommitted = true
       this.setMark()
       if (this.owesScrub) this.scrub()
     } catch (cause) {
       if (cause instanceof Misuse || cause instanceof Refusal) throw cause
       const refusal = refused(this.files.database, cause)
-      if (!/disk I\/O error|disk is full/.test(messageOf(cause))) throw refusal
+      const fault = faultOf(cause)
+      if (fault !== "full" && fault !== "io") throw refusal
       // A scrub that has failed is repeated after the next commit.
       if (isCommitted) return
-      if (this.db.inTransaction) this.db.exec("rollback")
       this.state = before
       this.hasTipTable = hasTipTable
-      this.prepareAgain()
       throw new Unwritten(refusal, `${this.files.database} cannot be written, because its disk is full or failing`)
     }
   }
 
+  /** Checkpoints if that is due. `bytes` is the size of the last write. */
+  maintain(bytes: number): void {
+    if (this.db.isCheckpointDue(bytes)) this.db.checkpoint()
+  }
+
   close(): void {
-    this.insertEntry.finalize()
-    this.updateState.finalize()
     this.db.close()
     this.mark.close()
   }
 
   /** Deleted rows stay in free pages and in the write-ahead log. This rebuilds the database and empties that log. */
   private scrub(): void {
-    this.db.exec("pragma temp_store = memory; vacuum; drop table scrub")
-    this.db.all("pragma wal_checkpoint(truncate)")
+    this.db.exec("vacuum; drop table scrub")
+    this.db.emptyLog()
     this.owesScrub = false
-  }
-
-  /** A statement that has failed keeps reporting its error. */
-  private prepareAgain(): void {
-    for (const statement of [this.insertEntry, this.updateState]) {
-      try {
-        statement.finalize()
-      } catch {
-        // It is finalized nonetheless.
-      }
-    }
-    this.insertEntry = this.db.prepare(insertEntry)
-    this.updateState = this.db.prepare(updateState)
   }
 
   private setMark(): void {
@@ -309,11 +279,11 @@ export class StorageDatabase {
     if (entry.term > term) throw new Misuse(`entry ${entry.index} has a term that has not been stored`)
     if (entry.index !== lastIndex + 1) throw new Misuse(`entry ${entry.index} after entry ${lastIndex}`)
     const { data, kind, sum } = columnsOf(entry, lastSum)
-    this.insertEntry.run([entry.index, entry.term, kind, data, sum])
+    this.db.run(insertEntry, [entry.index, entry.term, kind, data, sum])
     this.state = { ...this.state, lastIndex: entry.index, lastSum: sum }
   }
 
   private sumAt(index: number): number {
-    return (this.db.get("select sum from entries where id = ?", [index]) as Row)["sum"] as number
+    return this.db.all<{ readonly sum: number }>("select sum from entries where id = ?", [index])[0]!.sum
   }
 }

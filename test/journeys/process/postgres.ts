@@ -88,3 +88,34 @@ export const pgBouncer = async ({ address, directory, url }: Awaited<ReturnType<
   await eventually("PgBouncer", async () => bouncer.stderr.includes("process up") || null)
   return url.replace(address, `${address}:6432`)
 }
+
+const unusualSettings = {
+  synchronous_commit: "off",
+  extra_float_digits: "-3",
+  bytea_output: "escape",
+  default_transaction_isolation: "serializable",
+  statement_timeout: "500",
+  lock_timeout: "1",
+  client_encoding: "LATIN1",
+  DateStyle: "German",
+  IntervalStyle: "sql_standard",
+  TimeZone: "Pacific/Chatham",
+  standard_conforming_strings: "off",
+  backslash_quote: "off",
+  array_nulls: "off",
+  transform_null_equals: "on",
+  quote_all_identifiers: "on",
+  gin_fuzzy_search_limit: "1",
+  search_path: "Ada''s \\ games"
+}
+
+/** A database on which nothing has its default, behind PgBouncer. `sql` runs on a direct connection with the defaults. */
+export const unusualPostgres = async () => {
+  const database = await postgres()
+  const sql = await session(database.url)
+  await sql(`CREATE SCHEMA "Ada's \\ games"`)
+  for (const [name, value] of Object.entries(unusualSettings)) {
+    await sql(`ALTER DATABASE postgres SET ${name} = '${value}'`)
+  }
+  return { url: await pgBouncer(database), sql }
+}

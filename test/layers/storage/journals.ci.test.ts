@@ -18,7 +18,7 @@ import { CurrentGame } from "../../../src/services/host/CurrentGame.ts"
 import { ClusterConfig } from "../../../src/services/node/ClusterConfig.ts"
 import { storageOver } from "../../../src/tools/simulation/sharded/VirtualDatabase.ts"
 import { temporaryDirectory } from "../../journeys/process/nodes.ts"
-import { hasPostgres, postgres } from "../../journeys/process/postgres.ts"
+import { hasPgBouncer, hasPostgres, postgres, unusualPostgres } from "../../journeys/process/postgres.ts"
 import { children } from "../../setup/children.ts"
 import { tallyOf } from "../node/mesh/tally.ts"
 import { dice, group, journalOf, listingOf, open, rowOf, run, takeOver } from "./journals.ts"
@@ -45,8 +45,8 @@ const inSqlite = async (): Promise<Place> => {
   }
 }
 
-const inPostgres = async (): Promise<Place> => {
-  const { url } = await postgres()
+const inPostgres = async (start: () => Promise<{ readonly url: string }> = postgres): Promise<Place> => {
+  const { url } = await start()
   const { cluster } = Effect.runSync(Effect.provide(ClusterConfig, ClusterConfig.layer()))
   return {
     layer: Layer.provide(ClusterStoragePostgres.layer({ url }), [ClusterConfig.layer(), CurrentGame.layer(game)]),
@@ -195,7 +195,17 @@ const play = async (model: ClusterStorageService, storage: ClusterStorageService
 
 describe("the virtual database", () => contract(async () => inMemory()))
 
-for (const [name, start, isThere] of [["SQLite", inSqlite, true], ["PostgreSQL", inPostgres, hasPostgres]] as const) {
+for (
+  const [name, start, isThere] of [
+    ["SQLite", inSqlite, true],
+    ["PostgreSQL", inPostgres, hasPostgres],
+    [
+      "PostgreSQL with unusual settings, behind PgBouncer",
+      () => inPostgres(unusualPostgres),
+      hasPostgres && hasPgBouncer
+    ]
+  ] as const
+) {
   describe.skipIf(!isThere)(`a storage in ${name} (skipped where none is installed)`, () => {
     contract(async () => open((await start()).layer))
 

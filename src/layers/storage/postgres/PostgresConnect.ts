@@ -18,6 +18,7 @@ export interface Connection {
   /** Differs between servers, even behind one host name, and after a restart. */
   readonly instance: string
   readonly isReadOnly: boolean
+  readonly searchPath: string
   /** Why `sslmode=verify-full` would have refused this connection, or null if it would not. */
   readonly unverified: string | null
 }
@@ -82,7 +83,7 @@ const passwordOf = async ({ keywords: { dbname, passfile, password, user } }: Se
 
 const describeInstance = `
   SELECT extract(epoch FROM pg_postmaster_start_time())::text AS instance, pg_is_in_recovery() AS "isStandby",
-    current_setting('transaction_read_only')::boolean AS "isReadOnly"`
+    current_setting('transaction_read_only')::boolean AS "isReadOnly", current_setting('search_path') AS "searchPath"`
 
 const unbound = (): Problem => new Problem("PostgreSQL did not use channel binding, which the address requires", true)
 
@@ -115,12 +116,12 @@ const open = async (pg: typeof Pg, settings: Settings, server: Server, withTls: 
   try {
     await client.connect()
     if (mustBind && !isBound) throw unbound()
-    const { rows: [{ instance, isReadOnly, isStandby }] } = await client.query(
+    const { rows: [{ instance, isReadOnly, isStandby, searchPath }] } = await client.query(
       { text: describeInstance, query_timeout: settings.queryTimeoutMs ?? answerWithinMs } as Pg.QueryConfig
     )
     if (isStandby) throw standby()
     const unverified = server.host.startsWith("/") ? null : whyUnverified(client.connection.stream, server.name)
-    return { client, instance, isReadOnly, unverified }
+    return { client, instance, isReadOnly, searchPath, unverified }
   } catch (error) {
     close(client)
     throw error

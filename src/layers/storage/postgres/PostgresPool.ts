@@ -6,6 +6,7 @@ import type Pg from "pg"
 import type { Access } from "../../../core/cluster/StorageHealth.ts"
 import { close, type Connection } from "./PostgresConnect.ts"
 import { codeOf, isFromServer, standby } from "./PostgresErrors.ts"
+import { preambleLength, preambleOf } from "./PostgresPreamble.ts"
 import { type BoundStatements, pieceLength, type Statements, uploadsOf } from "./PostgresValues.ts"
 
 export type Rows = ReadonlyArray<Record<string, unknown>>
@@ -18,13 +19,6 @@ interface Idle {
   readonly client: Pg.Client
   readonly sinceMs: number
 }
-
-/**
- * The server gives up shortly before the client does, so an abandoned statement does not stay behind. The settings last
- * for one transaction, which suits a pooler. Fencing relies on each statement taking a new snapshot.
- */
-const limits = (withinMs: number): string =>
-  `SET LOCAL lock_timeout = ${withinMs - 500}; SET LOCAL statement_timeout = ${withinMs - 250}`
 
 interface Result {
   readonly rows: Rows
@@ -39,14 +33,9 @@ const checkPrimary = ({ rows }: Result): void => {
 const query = (client: Pg.Client, statements: string): Promise<ReadonlyArray<Result>> =>
   client.query(statements) as unknown as Promise<ReadonlyArray<Result>>
 
-const send = async (client: Pg.Client, text: string, withinMs: number): Promise<Rows> => {
-  const results = await query(
-    client,
-    `SET TRANSACTION ISOLATION LEVEL READ COMMITTED; ${
-      limits(withinMs)
-    }; SELECT pg_is_in_recovery() AS "isStandby";${text}`
-  )
-  checkPrimary(results[3]!)
+const send = async (client: Pg.Client, preamble: string, text: string): Promise<Rows> => {
+  const results = await query(client, `${preamble};${text}`)
+  checkPrimary(results[preambleLength - 1]!)
   return results.at(-1)!.rows
 }
 
@@ -54,15 +43,11 @@ const send = async (client: Pg.Client, text: string, withinMs: number): Promise<
  * Only the last query takes locks. Small values travel with it, in one packet and one round trip. Larger ones go first, a
  * piece at a time, so that they never fill a slow link's queue ahead of other connections.
  */
-const sendBound = async (client: Pg.Client, statements: BoundStatements, withinMs: number): Promise<Rows> => {
+const sendBound = async (client: Pg.Client, preamble: string, statements: BoundStatements): Promise<Rows> => {
   const { stream } = client.connection
   const uploads = uploadsOf(statements)
   stream.cork()
-  const begun = client.query(
-    `BEGIN ISOLATION LEVEL READ COMMITTED; ${
-      limits(withinMs)
-    }; SET LOCAL idle_in_transaction_session_timeout = ${withinMs}`
-  )
+  const begun = query(client, `BEGIN;${preamble}`)
   for (const upload of uploads.slice(0, -1)) {
     stream.uncork()
     await Promise.all([begun, client.query(upload)])
@@ -82,6 +67,8 @@ export class Pool {
   private readonly open = new Map<Pg.Client, boolean>()
   private readonly transfers = new Set<Pg.Client>()
   private instance = ""
+  /** That of the first connection. Behind a pooler, a later one may have what another client has left. */
+  private searchPath = ""
   private isClosed = false
 
   constructor(private readonly connect: () => Promise<Connection>, private readonly nowMs: () => number) {}
@@ -98,10 +85,11 @@ export class Pool {
   async run(access: Access, statements: Statements, withinMs: number): Promise<Rows> {
     const client = this.idle[access].pop()?.client ?? await this.add()
     const unwatch = this.watch(client, withinMs)
+    const preamble = preambleOf({ kind: "ordinary", withinMs, searchPath: this.searchPath })
     const isBound = typeof statements !== "string"
     if (isBound && statements.values.some(({ length }) => length >= pieceLength - 1)) this.transfers.add(client)
     try {
-      return await (isBound ? sendBound(client, statements, withinMs) : send(client, statements, withinMs))
+      return await (isBound ? sendBound(client, preamble, statements) : send(client, preamble, statements))
     } catch (error) {
       // If one connection is dead, the others probably are too. A read-only one may have a writable successor.
       if (!isFromServer(error)) this.retireAll()
@@ -138,7 +126,8 @@ export class Pool {
   }
 
   private async add(): Promise<Pg.Client> {
-    const { client, instance } = await this.connect()
+    const { client, instance, searchPath } = await this.connect()
+    this.searchPath ||= searchPath
     if (instance !== this.instance) this.retireAll()
     this.instance = instance
     this.open.set(client, true)

@@ -204,12 +204,9 @@ export const statementsOf = (
   const cluster = quote(clusterName)
   // A game's name has no spaces, so no cluster has this one.
   const marker = quote(`restore of ${clusterName}`)
-  const makeDurable =
-    "CASE current_setting('synchronous_commit') WHEN 'off' THEN set_config('synchronous_commit', 'on', true) END"
-  const durably = `SELECT ${makeDurable};`
   // The registry is locked last, so that a write that is blocked elsewhere does not hold up takeovers.
   const beforeWrite = `
-    SELECT ${makeDurable}, pg_advisory_xact_lock(hashtextextended(${quote(runner)}, 0));
+    SELECT pg_advisory_xact_lock(hashtextextended(${quote(runner)}, 0));
     LOCK hostless_journal IN ROW EXCLUSIVE MODE;
     LOCK hostless_registry IN SHARE MODE;`
   const listings = listingStatementsOf(quote, cluster)
@@ -223,11 +220,10 @@ export const statementsOf = (
     registry: (version: number): string => `
       SELECT CASE WHEN version <> ${version} THEN registry END AS registry FROM hostless_registry WHERE cluster = ${cluster}`,
 
-    noteRestore: (nowMs: number): string => `${durably}${notingRestore(cluster, marker, nowMs)}`,
+    noteRestore: (nowMs: number): string => notingRestore(cluster, marker, nowMs),
 
     /** Returns a row if the registry still had the version before `next`. */
     commit: (next: Registry): string => `
-      ${durably}
       INSERT INTO hostless_registry AS kept
       SELECT ${cluster}, ${next.version}, ${quote(registryJson(next))}::jsonb
       WHERE ${next.version} = 1 OR EXISTS (SELECT FROM hostless_registry WHERE cluster = ${cluster})
@@ -251,7 +247,7 @@ export const statementsOf = (
           const rows = rooms.filter((room) => room.group === group).flatMap(rowsOf)
           return `${appending.unfenced(bind, group, rows, isAllowed)};`
         })
-        return `${durably}
+        return `
           WITH added AS (
             INSERT INTO hostless_registry VALUES (${cluster}, ${registry.version}, ${
               quote(registryJson(registry))

@@ -1,9 +1,10 @@
 /** Works out a runner's address, port and data directory from its options. */
-import { Effect, Option } from "effect"
+import { Array as Arr, Effect, Option } from "effect"
 import { usualPorts } from "../../protocol/Ports.ts"
 import type { Place } from "../../services/Discovery.ts"
 import { localOf } from "../cluster/RunnerPlaces.ts"
 import * as StaticPlaces from "../network/discovery/StaticPlaces.ts"
+import * as LinkListener from "../network/links/LinkListener.ts"
 import * as Networks from "../network/sockets/Networks.ts"
 import type { RunnerOptions } from "./ClusterNode.ts"
 import * as EmbeddedStorage from "./EmbeddedStorage.ts"
@@ -57,11 +58,36 @@ const storageOf = ({ dataDir, storage }: Given): Effect.Effect<RunnerOptions["st
       (directory) => ({ dataDir: directory })
     )
 
-/** Runs a runner at its place. Without `--ip` and `--storage`, it listens on loopback. */
+const portsTried = 64
+
+/** Whether others count on the runner's port. Something forwards an advertised port to the usual one. */
+const hasFixedPort = ({ advertise, linkPort, storage }: Given): boolean =>
+  Option.isSome(linkPort) || Option.exists(advertise, (text) => StaticPlaces.parse(text)?.port != null) ||
+  (Option.isNone(advertise) && Option.exists(storage, (one) => "voters" in one && one.voters.length > 0))
+
+/**
+ * Runs a runner at its place, once it has its port. Without `--ip` and `--storage`, it listens on loopback. A `server` has
+ * its gateway in the same process, so on the embedded storage it needs no port.
+ *
+ * Without a port, or with 0, it takes the first free one from 43234. That is not a random port, because a process takes
+ * over at once only from a crashed one that had the same address.
+ */
 export const placed = Effect.fnUntraced(
-  function*<E, R>(given: Given, run: (placement: Placement) => Effect.Effect<void, E, R>) {
+  function*<E, R>(role: "runner" | "server", asked: Given, run: (placement: Placement) => Effect.Effect<void, E, R>) {
+    const given = { ...asked, linkPort: Option.filter(asked.linkPort, (port) => port !== 0) }
     const { address, port } = yield* placeOf(yield* OwnAddress.find(Option.getOrUndefined(given.ip)), given)
-    const advertise = Option.getOrUndefined(given.advertise)
-    yield* run({ address, linkPort: port, advertise, storage: yield* storageOf(given) })
-  }
+    const storage = yield* storageOf(given)
+    const others = hasFixedPort(given) ? [] : Arr.range(port + 1, port + portsTried - 1)
+    const listener = role === "server" && !("url" in storage)
+      ? null
+      : yield* LinkListener.bind(address, [port, ...others])
+    const placement = {
+      address,
+      linkPort: listener?.port ?? port,
+      advertise: Option.getOrUndefined(given.advertise),
+      storage
+    }
+    yield* Effect.provideService(run(placement), LinkListener.Bound, listener)
+  },
+  Effect.scoped
 )

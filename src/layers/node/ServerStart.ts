@@ -2,43 +2,10 @@
 import { Effect } from "effect"
 import { readdir } from "node:fs/promises"
 import { join } from "node:path"
-import { usualPorts } from "../../protocol/Ports.ts"
-import * as StaticPlaces from "../network/discovery/StaticPlaces.ts"
 import { expandHome } from "../network/identity/UserPath.ts"
 import type * as DirectoryGames from "./games/DirectoryGames.ts"
 import { peerFolders } from "./games/PeerFolders.ts"
 import { StartError } from "./StartChecks.ts"
-
-const portsTried = 64
-
-interface Links {
-  /** Undefined or 0 if any port will do. */
-  readonly linkPort: number | undefined
-  readonly advertise: string | undefined
-}
-
-const isPortError = (error: { readonly _tag?: string; readonly reason?: unknown }): boolean =>
-  error._tag === "LinkError" && error.reason === "port"
-
-/**
- * Runs a runner on the port that was asked for, or else on the first free one from 43234. It is not a random port, because
- * a process takes over at once only from a crashed one that had the same address.
- */
-export const onLinkPort = <E extends object, R>(
-  { advertise, linkPort }: Links,
-  run: (linkPort: number | undefined) => Effect.Effect<void, E, R>
-): Effect.Effect<void, E, R> => {
-  if (linkPort) return run(linkPort)
-  // Something forwards an advertised port to the usual one.
-  if (advertise !== undefined && StaticPlaces.parse(advertise)?.port != null) return run(undefined)
-  const from = (port: number): Effect.Effect<void, E, R> =>
-    Effect.catchIf(
-      run(port === usualPorts.linksTcp ? undefined : port),
-      (error) => isPortError(error) && port + 1 < usualPorts.linksTcp + portsTried,
-      () => from(port + 1)
-    )
-  return from(usualPorts.linksTcp)
-}
 
 export interface DataDirectory {
   readonly dataDir: string

@@ -1,7 +1,6 @@
 /** `hostless runner`, `gateway` and `drain`: rooms spread over many machines (docs/run-a-cluster.md). */
 import { Command, Options } from "@effect/cli"
 import { Console, Effect, Option, Struct } from "effect"
-import { onLinkPort } from "../../layers/node/ServerStart.ts"
 import { warnIfKeyChanges } from "../../layers/node/StartChecks.ts"
 import type { Status } from "../../protocol/Status.ts"
 import * as ExitCode from "../cli/ExitCode.ts"
@@ -110,21 +109,16 @@ export const runner = Command.make("runner", runnerOptions, (given) =>
     const privacy = yield* Invitations.choose(given)
     const { guest, invitation } = privacy
     const { placed, runner } = yield* running
-    const links = { linkPort: Option.getOrUndefined(given.linkPort), advertise: Option.getOrUndefined(given.advertise) }
-    const run = onLinkPort(
-      links,
-      (port) =>
-        placed({ ...given, linkPort: Option.fromNullable(port) }, (where) =>
-          runner({
-            ...options,
-            ...where,
-            invitation,
-            guest,
-            journalSync: Option.getOrUndefined(given.journalSync),
-            newGame: Option.getOrUndefined(given.newGame),
-            undoVersion: Option.getOrUndefined(given.undoVersion)
-          }, privacy))
-    )
+    const run = placed("runner", given, (where) =>
+      runner({
+        ...options,
+        ...where,
+        invitation,
+        guest,
+        journalSync: Option.getOrUndefined(given.journalSync),
+        newGame: Option.getOrUndefined(given.newGame),
+        undoVersion: Option.getOrUndefined(given.undoVersion)
+      }, privacy))
     yield* Effect.provide(Effect.provide(run, hooks), yield* LogFile.layerOf(given.logFile))
   }).pipe(Logging.withInfoByDefault, Effect.catchAll(ExitCode.complain))).pipe(
     Command.withDescription("Hosts some of a cluster's rooms and acts as a standby for other runners.")

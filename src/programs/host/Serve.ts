@@ -56,15 +56,11 @@ const onStorage = Effect.fnUntraced(
       journalSync: sync === "100ms" || sync === "off" ? 100 : sync
     } as const
     const gateway = { ...node, timeouts, clientPort: Option.getOrUndefined(given.clientPort) }
-    const links = {
-      linkPort: Option.getOrUndefined(given.controlPort),
-      advertise: Option.getOrUndefined(given.advertise)
-    }
-    yield* ServerStart.onLinkPort(links, (linkPort) =>
-      placed(
-        { ...given, storage: Option.some(storage), linkPort: Option.fromNullable(linkPort) },
-        (where) => server({ ...runner, ...where }, { ...gateway, peers: [] }, setup)
-      )).pipe((serving) => given.quiet || Logging.isTerminal() ? serving : Logging.withInfoByDefault(serving))
+    yield* placed(
+      "server",
+      { ...given, storage: Option.some(storage), linkPort: given.controlPort },
+      (where) => server({ ...runner, ...where }, { ...gateway, peers: [] }, setup)
+    ).pipe((serving) => given.quiet || Logging.isTerminal() ? serving : Logging.withInfoByDefault(serving))
   }
 )
 

@@ -81,13 +81,14 @@ const serve = Effect.fnUntraced(function*(onStart: OnStart) {
 const isListed = ({ advertise, storage }: Settings): boolean =>
   advertise !== undefined || ("voters" in storage && storage.voters.length > 0)
 
-const runAt = (settings: Settings, mount: MountPoint, onStart: OnStart, linkPort: number | undefined) =>
+const runAt = (settings: Settings, mount: MountPoint, onStart: OnStart) =>
   placed(
+    "server",
     {
       storage: Option.some(settings.storage),
       dataDir: Option.fromNullable(settings.dataDir),
       ip: Option.fromNullable(settings.ip ?? (isListed(settings) ? undefined : "127.0.0.1")),
-      linkPort: Option.fromNullable(linkPort),
+      linkPort: Option.fromNullable(settings.linkPort),
       advertise: Option.fromNullable(settings.advertise)
     },
     (where) => {
@@ -116,10 +117,10 @@ const runAt = (settings: Settings, mount: MountPoint, onStart: OnStart, linkPort
 /** Runs the runner and the gateway of `serve` on a mount. Runs until it is interrupted, or the node fails. */
 const runNode = Effect.fnUntraced(
   function*(settings: Settings, mount: MountPoint, onStart: OnStart): Effect.fn.Return<void, Error> {
-    const { advertise, cluster, dataDir, game, linkPort, storage } = settings
+    const { cluster, dataDir, game, storage } = settings
     // `settingsOf` has refused the embedded storage without a directory.
     if (!("url" in storage)) yield* ServerStart.refusePeerRooms({ dataDir: dataDir!, game: game.name, cluster }, true)
-    yield* ServerStart.onLinkPort({ advertise, linkPort }, (port) => runAt(settings, mount, onStart, port))
+    yield* runAt(settings, mount, onStart)
   }
 )
 

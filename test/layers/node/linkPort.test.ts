@@ -1,28 +1,53 @@
-import { Effect } from "effect"
+import { Effect, Option } from "effect"
 import { assert, it } from "vitest"
-import { onLinkPort } from "../../../src/layers/node/ServerStart.ts"
-import { LinkError } from "../../../src/services/PeerLinks.ts"
+import * as LinkListener from "../../../src/layers/network/links/LinkListener.ts"
+import { placed } from "../../../src/layers/node/Placement.ts"
+import { Lan } from "../../journeys/process/nodes.ts"
 
-/** The port on which a runner starts while these are taken, or null. */
-const portWith = (links: { linkPort?: number; advertise?: string }, isTaken: (port: number) => boolean) => {
-  let found: number | null = null
-  const start = (port = 43_234) =>
-    isTaken(port) ? new LinkError({ reason: "port", detail: "It is taken." }) : Effect.sync(() => void (found = port))
-  Effect.runSyncExit(onLinkPort({ linkPort: links.linkPort, advertise: links.advertise }, start))
-  return found
+interface Asked {
+  readonly linkPort?: number
+  readonly advertise?: string
+  readonly dataDir?: string
 }
 
+/** The ports on which a server starts while `taken` ports from the usual one on are in use, or why it does not. */
+const startsWith = ({ advertise, dataDir, linkPort }: Asked, taken: number): Promise<ReadonlyArray<unknown>> =>
+  Effect.runPromise(Effect.scoped(Effect.gen(function*() {
+    const ip = new Lan().nextAddress()
+    for (let at = 0; at < taken; at++) yield* LinkListener.bind(ip, [43_234 + at])
+    const given = {
+      ip: Option.some(ip),
+      advertise: Option.fromNullable(advertise),
+      linkPort: Option.fromNullable(linkPort),
+      dataDir: Option.fromNullable(dataDir),
+      storage: Option.some(dataDir === undefined ? { url: "postgres://" } : { voters: [] })
+    }
+    const starts: Array<unknown> = []
+    yield* placed("server", given, ({ linkPort: port }) =>
+      Effect.gen(function*() {
+        starts.push(port)
+        // Nobody can take the port while the rest is being built.
+        assert.isTrue(yield* Effect.isFailure(Effect.scoped(LinkListener.bind(ip, [port!]))))
+      })).pipe(Effect.catchAll((error) => Effect.sync(() => starts.push("reason" in error ? error.reason : error))))
+    return starts
+  })))
+
 it.each([{}, { linkPort: 0 }, { advertise: "game-1.internal" }])(
-  "a runner with %j takes the first free port",
-  (links) => {
-    assert.deepEqual([0, 43_236, Infinity].map((free) => portWith(links, (port) => port < free)), [
-      43_234,
-      43_236,
-      null
-    ])
+  "a server with %j starts once, on the first free port",
+  async (asked) => {
+    assert.deepEqual(await startsWith(asked, 0), [43_234])
+    assert.deepEqual(await startsWith(asked, 2), [43_236])
+    assert.deepEqual(await startsWith(asked, 64), ["port"])
   }
 )
 
-it.each([{ linkPort: 43_234 }, { advertise: "10.0.0.1:5000" }])("a runner with %j insists on its port", (links) => {
-  assert.isNull(portWith(links, (port) => port === 43_234))
+it.each([{ linkPort: 43_234 }, { advertise: "10.0.0.1:5000" }])(
+  "a server with %j insists on its port",
+  async (asked) => {
+    assert.deepEqual(await startsWith(asked, 1), ["port"])
+  }
+)
+
+it("a server on the embedded storage needs no port", async () => {
+  assert.deepEqual(await startsWith({ dataDir: "data" }, 64), [43_234])
 })

@@ -49,12 +49,16 @@ export const listen = (
   backlog?: number
 ): Effect.Effect<number, NodeJS.ErrnoException> =>
   Effect.async((resume) => {
-    const failed = (error: NodeJS.ErrnoException) => resume(Effect.fail(error))
-    server.once("error", failed)
-    server.listen({ host: host === everywhere ? undefined : host, port, exclusive: true, backlog }, () => {
-      server.off("error", failed)
+    const onError = (error: NodeJS.ErrnoException): void => {
+      server.off("listening", onListening)
+      resume(Effect.fail(error))
+    }
+    const onListening = (): void => {
+      server.off("error", onError)
       resume(Effect.succeed((server.address() as AddressInfo).port))
-    })
+    }
+    server.once("error", onError)
+    server.listen({ host: host === everywhere ? undefined : host, port, exclusive: true, backlog }, onListening)
   })
 
 /** Turns a socket bind error into a `LinkError` that says what to do. */

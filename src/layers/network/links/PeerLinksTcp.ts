@@ -5,23 +5,17 @@ import { usualPorts } from "../../../protocol/Ports.ts"
 import { Activity } from "../../../services/node/Activity.ts"
 import { runner } from "../../../services/node/Supervisor.ts"
 import { PeerLinks } from "../../../services/PeerLinks.ts"
-import * as Gate from "../sockets/Gate.ts"
 import * as Guarded from "../sockets/Guarded.ts"
 import * as Networks from "../sockets/Networks.ts"
 import * as Warnings from "../sockets/Warnings.ts"
-import { linkError, type LinkOptions, type LinksLayer, listen } from "./LinkPlace.ts"
+import * as LinkListener from "./LinkListener.ts"
+import type { LinkOptions, LinksLayer } from "./LinkPlace.ts"
 import { ReadBatch } from "./ReadBatch.ts"
 import * as TcpWire from "./TcpWire.ts"
 import * as Transport from "./Transport.ts"
 
 /** How long a closing socket may take to flush, in milliseconds. */
 const lingerMs = 250
-/** The idle time before TCP keepalive probes start, in milliseconds. They detect half-open connections. */
-const keepAliveMs = 1_000
-/** Connections accepted per second, per address and in total, and how many may queue to be accepted. */
-const arrivals = { each: 200, all: 400, burst: 1, outside: 256 }
-/** Socket options for both incoming and outgoing connections. */
-const kept = { noDelay: true, keepAlive: true, keepAliveInitialDelay: keepAliveMs } as const
 
 /** Tracks this node's sockets, so that all of them close with the scope. */
 const makeSockets = Effect.gen(function*() {
@@ -73,22 +67,18 @@ const make = Effect.fnUntraced(function*(options: Options) {
   const sockets = yield* makeSockets
   const warn = yield* Warnings.make
   let taken: ((socket: Socket) => void) | null = null
-  const server = yield* Effect.acquireRelease(
-    Effect.sync(() =>
-      Gate.server(kept, arrivals, (socket) => {
-        sockets.own(socket)
-        taken?.(socket)
-      }, (address) => warn(Warnings.flooded("connections", "links"), { address }))
-    ),
-    (server) => Effect.sync(() => server.close())
-  )
-  const at = (port: number) => listen(server, options.address, port)
-  const port = yield* (options.port === undefined
-    ? Effect.catchIf(at(usualPorts.linksTcp), (error) => error.code === "EADDRINUSE", () => at(0))
-    : at(options.port)).pipe(Effect.mapError((error) => linkError("TCP", options, error)))
+  const bound = yield* LinkListener.Bound
+  const { port, serve } = bound?.address === options.address && bound.port === options.port
+    ? bound
+    : yield* LinkListener.bind(options.address, options.port === undefined ? [usualPorts.linksTcp, 0] : [options.port])
   const report = yield* runner("link listener")
-  server.on("error", (error) => {
-    report(Effect.logWarning("failed to accept a connection", { detail: error.message }))
+  yield* serve({
+    onConnection: (socket) => {
+      sockets.own(socket)
+      taken?.(socket)
+    },
+    onFlood: (address) => warn(Warnings.flooded("connections", "links"), { address }),
+    onError: (error) => void report(Effect.logWarning("failed to accept a connection", { detail: error.message }))
   })
 
   // Only runners and gateways receive ticks from several hosts.
@@ -100,7 +90,7 @@ const make = Effect.fnUntraced(function*(options: Options) {
       taken = options.onlyDials === true ? (socket) => socket.destroy() : take
     },
     connect: ({ address, port }, connected, failed) => {
-      const socket = Guarded.connect({ host: address, port, ...kept, ...from })
+      const socket = Guarded.connect({ host: address, port, ...LinkListener.socketOptions, ...from })
       const onError = (error: Error) => failed(error.message)
       sockets.own(socket)
       socket.once("error", onError)

@@ -12,7 +12,7 @@ export const dayMs = 86_400_000
 export const memoryDatabase = () => {
   const database = new DatabaseSync(":memory:")
   database.exec(schema)
-  const faults = { isDown: false, isStuck: false, spareBytes: Infinity }
+  const faults = { isDown: false, isStuck: false, spareBytes: Infinity, bytesMaxByDefault: Infinity }
   const counts = { rows: 0 }
   const run = (statements: ReadonlyArray<Statement>) =>
     Effect.suspend(() =>
@@ -28,6 +28,9 @@ export const memoryDatabase = () => {
     read: (statement) => Effect.tap(run([statement]), (rows) => void (counts.rows += rows.length)),
     write: run,
     scrub: Effect.void,
+    get bytesMaxByDefault() {
+      return faults.bytesMaxByDefault
+    },
     spareBytes: Effect.sync(() => faults.spareBytes)
   })
   const count = (table: string) => Number(database.prepare(`SELECT count(*) AS n FROM hostless_${table}`).get()!["n"])

@@ -1,4 +1,5 @@
 /** A replay shows each player what they saw live, to nobody else, and within its limits. */
+import { Effect, Metric, MetricState } from "effect"
 import assert from "node:assert/strict"
 import { describe, it, vi } from "vitest"
 import type { Endpoint, GameRoom, ReplayRoom } from "../../src/browser/client/index.ts"
@@ -29,6 +30,14 @@ const recorded = (
     limitMs: 120_000
   })
 }
+
+const deletedEarly = (cause: string): number =>
+  Effect.runSync(Metric.snapshot).flatMap(({ metricKey: { name, tags }, metricState }) =>
+    name === "hostless_replays_deleted_early_total" && tags.some(({ value }) => value === cause) &&
+      MetricState.isCounterState(metricState)
+      ? [Number(metricState.count)]
+      : []
+  ).reduce((sum, count) => sum + count, 0)
 
 const cluster = ["A", "B", "gateway 1"]
 
@@ -369,6 +378,37 @@ describe("limits", () => {
       await running.restart("server")
       await played(running, world)
       assert.equal(count("replay_pieces"), 0)
+    }))
+
+  it("without a limit of the game's, replays have that of their database", () =>
+    recorded(notes(), async (running, world, { faults }, logs) => {
+      const before = deletedEarly("limit")
+      faults.bytesMaxByDefault = 15_000
+      await running.restart("server")
+      for (let match = 0; match < 5; match++) await played(running, world, "x".repeat(5_000))
+      await world.sleep(2_000)
+      assert.ok(deletedEarly("limit") - before >= 2)
+      assert.equal(logs.filter((line) => line.includes("replays deleted early")).length, 1)
+    }))
+
+  it("replays stay until the disk runs short, and then make way even if none is being recorded", () =>
+    recorded(notes(), async (running, world, { count, faults }, logs) => {
+      const before = deletedEarly("disk")
+      faults.spareBytes = 1e12
+      await running.restart("server")
+      const ids: Array<string> = []
+      for (let match = 0; match < 3; match++) ids.push((await played(running, world, "x".repeat(5_000))).id)
+      await world.sleep(30_000)
+      assert.ok(!logs.some((line) => line.includes("replays deleted early")))
+      const pieces = count("replay_pieces")
+      faults.spareBytes = -1
+      assert.ok(await world.until(() => count("replay_pieces") < pieces, 11_000))
+      faults.spareBytes = 1
+      await world.sleep(30_000)
+      assert.equal(deletedEarly("disk") - before, 1)
+      assert.ok(logs.some((line) => line.includes("replays deleted early")))
+      assert.match(await failureOf(watch(running, "Ada", ids[0]!)), /^no-room/)
+      await watch(running, "Ada", ids[1]!)
     }))
 
   it.each(["isDown", "isStuck"] as const)(

@@ -132,13 +132,18 @@ export interface ReplayOptions {
   readonly perSecond?: number
   /** A replay that reaches this size ends there. @default 64 */
   readonly megabytes?: number
-  /** Beyond this, the oldest replays are deleted early. @default 1024 */
+  /**
+   * Beyond this, the oldest replays are deleted early.
+   * @default 1024 on PostgreSQL. On the embedded storage, only the disk limits them.
+   */
   readonly totalMegabytes?: number
   /** Lets players watch the replays of earlier versions. */
   readonly convert?: ReplayConversion
 }
 
-export type ReplaySettings = Required<Omit<ReplayOptions, "convert">>
+export type ReplaySettings =
+  & Required<Omit<ReplayOptions, "convert" | "totalMegabytes">>
+  & Pick<ReplayOptions, "totalMegabytes">
 
 export interface PlayerCount {
   /** With it, the game has a lobby, and a match starts for all its players at once. Without it, players drop in and out. */

@@ -8,9 +8,14 @@ import { exactProblem, withoutValue } from "../../protocol/SchemaProblem.ts"
 import type { AnyGame } from "../Game.ts"
 import type { ReplayConversion, ReplayOptions, ReplaySettings } from "./Form.ts"
 
-const defaults = { anySeat: false, shareable: false, perSecond: 20, megabytes: 64, totalMegabytes: 1_024 }
+const defaults = { anySeat: false, shareable: false, perSecond: 20, megabytes: 64 }
 
-export const replayOptionNames: ReadonlyArray<string> = ["keepMs", ...Object.keys(defaults), "convert"]
+export const replayOptionNames: ReadonlyArray<string> = [
+  "keepMs",
+  ...Object.keys(defaults),
+  "totalMegabytes",
+  "convert"
+]
 export const conversionNames: ReadonlyArray<string> = ["view", "privateView", "event"]
 
 export const replaySettingsOf = ({ convert: _, ...given }: ReplayOptions): ReplaySettings => (

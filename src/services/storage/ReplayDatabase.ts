@@ -10,8 +10,10 @@ export interface ReplayDatabaseService {
   readonly read: (statement: Statement) => Effect.Effect<SqlRows, ClusterStorageError>
   /** One transaction. It survives the end of any process, but need not have reached the disk when it returns. */
   readonly write: (statements: ReadonlyArray<Statement>) => Effect.Effect<void, ClusterStorageError>
-  /** Removes the bytes of deleted rows from the database's files, as far as that is possible. */
+  /** Makes the deletions durable, and removes their bytes from the database's files, as far as that is possible. */
   readonly scrub: Effect.Effect<void, ClusterStorageError>
+  /** The limit for a game without `totalMegabytes`. Infinite if `spareBytes` watches the disk. */
+  readonly bytesMaxByDefault: number
   /** How much the replays may grow before they endanger the rooms. Negative if they have to shrink. */
   readonly spareBytes: Effect.Effect<number, ClusterStorageError>
 }

@@ -2,7 +2,7 @@
  * Stores the recorded frames, and keeps the replays within their limits. Play never depends on it: a write that is slow or
  * fails is finished in the background.
  */
-import { Clock, Effect } from "effect"
+import { Clock, Effect, Metric } from "effect"
 import type { ViewCache } from "../../../core/host/faults/ViewCache.ts"
 import { type RecordedRules, ReplayRecorder, type ReplayWrite } from "../../../core/storage/replays/ReplayRecorder.ts"
 import { ClusterStorageError } from "../../../services/cluster/ClusterStorage.ts"
@@ -24,6 +24,8 @@ const waitMsMax = 100
 const retryAfterMs = 1_000
 const lastWriteWithinMs = 2_000
 const sweepEveryMs = 3_600_000
+const diskCheckEveryMs = 10_000
+const warnEveryMs = 60_000
 const waitingBytesMax = 32 * megabyte
 /** PostgreSQL takes 1,664 values at once. */
 const valuesMax = 800
@@ -53,27 +55,66 @@ export const tablesOf = (
 
 const nowMs = Effect.map(Clock.currentTimeMillis, Math.round)
 
-/** Deletes the expired replays, and then the oldest until the rest fit. */
-const sweep = Effect.fnUntraced(
-  function*(database: ReplayDatabaseService, tables: ReplayTables, totalBytesMax: number) {
+const deletedEarly = Metric.counter("hostless_replays_deleted_early_total", {
+  description:
+    "Replays deleted before their keepMs had passed, by cause: disk (nearly full) or limit (totalMegabytes).",
+  incremental: true
+})
+
+const advice = {
+  disk: "Give the data directory more space, or shorten replays.keepMs.",
+  limit: "Raise replays.totalMegabytes, or shorten replays.keepMs."
+}
+
+/** Returns the sweep, which deletes the expired replays, and then the oldest until the rest fit. */
+const sweeperOf = (
+  database: ReplayDatabaseService,
+  tables: ReplayTables,
+  totalBytesMax: number
+): Effect.Effect<void> => {
+  let warnedAtMs = -Infinity
+  let unreported = 0
+  return Effect.gen(function*() {
     while ((yield* tables.deleteExpired(yield* nowMs)) > 0);
     const totalBytes = yield* tables.totalBytes()
-    let excessBytes = Math.min(totalBytes, Math.max(totalBytes - totalBytesMax, -(yield* database.spareBytes)))
-    let replays = 0
+    const lackingBytes = -(yield* database.spareBytes)
+    const cause = lackingBytes > totalBytes - totalBytesMax ? "disk" : "limit"
+    let excessBytes = Math.min(totalBytes, Math.max(totalBytes - totalBytesMax, lackingBytes))
+    const before = unreported
     while (excessBytes > 0) {
       const oldest = yield* tables.oldest()
       if (oldest.length === 0) break
       for (const one of oldest) {
         if (excessBytes <= 0) break
         yield* tables.delete([one])
+        yield* Metric.increment(Metric.tagged(deletedEarly, "cause", cause))
         excessBytes -= one.bytes
-        replays++
+        unreported++
       }
     }
-    if (replays > 0) yield* Effect.annotateLogs(Effect.logInfo("replays deleted early to make space"), { replays })
-  },
-  Effect.catchAll(({ detail }) => Effect.annotateLogs(Effect.logWarning("replay cleanup failed"), { reason: detail }))
-)
+    if (unreported === before) return
+    if ((yield* nowMs) - warnedAtMs >= warnEveryMs) {
+      const notes = { replays: unreported, cause, advice: advice[cause] }
+      yield* Effect.annotateLogs(Effect.logWarning("replays deleted early"), notes)
+      warnedAtMs = yield* nowMs
+      unreported = 0
+    }
+    // The disk gets the space back only now. Without it, the next sweep would delete as much again.
+    if (cause === "disk") yield* database.scrub
+  }).pipe(
+    Effect.catchAll(({ detail }) => Effect.annotateLogs(Effect.logWarning("replay cleanup failed"), { reason: detail }))
+  )
+}
+
+/** Returns once the rooms, or another program, have used up the spare space. A disk has no event for that. */
+const untilDiskIsShort = ({ spareBytes }: ReplayDatabaseService): Effect.Effect<void> =>
+  Effect.gen(function*() {
+    // A failure is reported by the next write or sweep.
+    const spare = Effect.orElseSucceed(spareBytes, () => 0)
+    if ((yield* spare) === Infinity) return yield* Effect.never
+    do yield* Effect.sleep(diskCheckEveryMs)
+    while ((yield* spare) >= 0)
+  })
 
 const diskFull = new ClusterStorageError({
   reason: "away",
@@ -86,14 +127,17 @@ export const make = Effect.gen(function*() {
   if (database === null) return null
   const game = yield* CurrentGame
   const tables = yield* tablesOf(database)
-  const totalBytesMax = (game.replays?.totalMegabytes ?? Infinity) * megabyte
+  // The limit that its earlier replays had is unknown if a game records none.
+  const totalBytesMax = game.replays === undefined
+    ? Infinity
+    : (game.replays.totalMegabytes ?? database.bytesMaxByDefault / megabyte) * megabyte
   const isSweepDue = Effect.unsafeMakeLatch(game.replays !== undefined)
   yield* supervised(
     "replay cleanup",
     repeatedly(Effect.all([
-      Effect.timeoutOption(isSweepDue.await, sweepEveryMs),
+      Effect.timeoutOption(Effect.race(isSweepDue.await, untilDiskIsShort(database)), sweepEveryMs),
       isSweepDue.close,
-      sweep(database, tables, totalBytesMax),
+      sweeperOf(database, tables, totalBytesMax),
       Effect.sleep(retryAfterMs)
     ]))
   )

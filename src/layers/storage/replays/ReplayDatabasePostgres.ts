@@ -9,9 +9,15 @@ import { revokeDefaultGrants } from "../postgres/PostgresGrants.ts"
 import { schema, tableNames } from "./ReplayTables.ts"
 
 const withinMs = 30_000
+/** A server cannot see this database's disk. */
+const bytesMaxByDefault = 1_024 * 1024 * 1024
 
 const findTables = `SELECT ${tableNames.map((name) => `to_regclass('${name}') IS NOT NULL`).join(" AND ")} AS "exist"`
 const createTables = `SELECT pg_advisory_xact_lock(hashtext('hostless_replays')); ${schema}; ${revokeDefaultGrants}`
+
+/** Other writes do not wait for the disk. This one does, and so makes the deletions before it durable. */
+const flush =
+  "UPDATE hostless_replays SET bytes = 0 WHERE id = (SELECT id FROM hostless_replays WHERE is_deleted = 1 LIMIT 1)"
 
 const make = Effect.fnUntraced(function*(url: string, isRecorded: boolean) {
   // The cluster's storage already warns about this address.
@@ -37,7 +43,8 @@ const make = Effect.fnUntraced(function*(url: string, isRecorded: boolean) {
   return {
     read: (statement) => run(read(bound([statement]))),
     write: (statements) => Effect.asVoid(run(write(bound([sql`SET LOCAL synchronous_commit = off`, ...statements])))),
-    scrub: Effect.void,
+    scrub: Effect.asVoid(run(write(flush))),
+    bytesMaxByDefault,
     spareBytes: Effect.succeed(Infinity)
   } satisfies ReplayDatabaseService
 })

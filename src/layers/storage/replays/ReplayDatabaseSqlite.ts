@@ -41,6 +41,7 @@ const make = Effect.fnUntraced(function*(file: string, { isShared = false, threa
     read: (statement) => asOutage(oneRead(ask("read", statement))),
     write: (statements) => asOutage(Effect.asVoid(ask("write", statements.map(withOwnBytes)))),
     scrub: asOutage(ask("emptyLog")),
+    bytesMaxByDefault: Infinity,
     spareBytes: Effect.tryPromise({
       try: () => statfs(dirname(file)).then(({ bavail, bsize }) => bavail * bsize - reservedBytes),
       catch: (error) => away(`Cannot use ${file}: ${(error as Error).message}.`)

@@ -17,22 +17,18 @@ export const open = (path: string, isShared: boolean, setup: string) => {
     file.close()
     throw error
   }
-  let writtenBytes = 0
   const read = ({ parts, values }: Statement): SqlRows => file.all(parts.join("?"), values)
 
   const operations = {
     read,
     /** One transaction. Returns the rows of its last statement. */
-    write: (statements: ReadonlyArray<Statement>): SqlRows => {
-      writtenBytes = statements.flatMap(({ values }) => values)
-        .reduce<number>((sum, value) => sum + (value instanceof Uint8Array ? value.length : 0), 0)
-      return file.transaction(() => statements.map(read).at(-1) ?? [])
-    },
+    write: (statements: ReadonlyArray<Statement>): SqlRows => file.transaction(() => statements.map(read).at(-1) ?? []),
     emptyLog: (): void => file.emptyLog(),
     close: (): void => file.close()
   }
   const maintain = (): void => {
-    if (file.isCheckpointDue(writtenBytes)) file.checkpoint()
+    // Any statement may be large, because deleting rewrites the pages that it frees.
+    if (file.isCheckpointDue(Infinity)) file.checkpoint()
   }
   return { operations, maintain }
 }

@@ -1,17 +1,14 @@
 /**
  * Writes a node's log to a file as well as to standard error: level `info` and above, one JSON object per line. At
- * `fileBytesMax` the file is rotated to FILE.1 (FILE.1 to FILE.2, and so on). Accounts appear under pseudonyms, and effects
- * without their contents, so that erasing an account need not rewrite these files on every machine.
+ * `fileBytesMax` the file is rotated to FILE.1 (FILE.1 to FILE.2, and so on).
  */
-import { Effect, FiberRef, HashMap, Layer, Logger, LogLevel, Option } from "effect"
+import { Effect, FiberRef, Layer, Logger, LogLevel, Option } from "effect"
 import { appendFileSync, renameSync, statSync } from "node:fs"
 import { escapeControls } from "../../core/data/text/Escapes.ts"
-import { Pseudonyms } from "../../core/data/text/Pseudonyms.ts"
-import { LoggedAccounts } from "../../services/clients/LoggedAccounts.ts"
 import { StartError } from "../node/NodeProgram.ts"
 import * as ExitCode from "./ExitCode.ts"
 import * as Logging from "./Logging.ts"
-import * as Redaction from "./Redaction.ts"
+import * as LogRedaction from "./LogRedaction.ts"
 
 /** The size at which a file is rotated, and the number of rotated files that are kept. */
 const fileBytesMax = 8 * 1024 * 1024
@@ -49,32 +46,17 @@ const open = (file: string): (lines: ReadonlyArray<string>) => void => {
   }
 }
 
-/** The annotations that can quote an account, or text of the developer's own. */
-const quoting: ReadonlySet<string> = new Set(["account", "detail", "reason"])
-/** The annotations that hold players' names and data. */
-const contents: ReadonlyArray<string> = ["effect", "result"]
-
-const jsonWith = (pseudonyms: Pseudonyms): Logger.Logger<unknown, string> =>
-  Logger.mapInputOptions(Logger.jsonLogger, (options) => ({
-    ...options,
-    annotations: HashMap.map(
-      HashMap.removeMany(options.annotations, contents),
-      (value, name) => quoting.has(name) && typeof value === "string" ? pseudonyms.replaceIn(value) : value
-    )
-  }))
-
 /** Write errors are ignored, so a full disk does not stop the node. Standard error keeps its own log level. */
-const layer = (write: (lines: ReadonlyArray<string>) => void, pseudonyms: Pseudonyms): Layer.Layer<never> =>
+const layer = (write: (lines: ReadonlyArray<string>) => void, redacting: LogRedaction.Redacting): Layer.Layer<never> =>
   Layer.unwrapEffect(Effect.map(FiberRef.get(FiberRef.currentMinimumLogLevel), (before) =>
     Layer.mergeAll(
       Logger.addScoped(
         Logger.batched(
-          jsonWith(pseudonyms),
+          redacting.logger(Logger.jsonLogger),
           writeEveryMs,
           (lines) => Effect.ignore(Effect.try(() => write(lines.map(escapeControls))))
         )
       ),
-      Layer.succeed(LoggedAccounts, (id) => pseudonyms.add(id)),
       Logger.replace(
         Logging.toStandardError,
         Logger.make((options) => {
@@ -89,12 +71,8 @@ export const layerOf = (file: Option.Option<string>): Effect.Effect<Layer.Layer<
   Option.match(file, {
     onNone: () => Effect.succeed(Layer.empty),
     onSome: (name) =>
-      Effect.zipWith(
-        Effect.try({
-          try: () => open(name),
-          catch: (error) => new StartError({ detail: ExitCode.unwritable(name, error, "--log-file") })
-        }),
-        Redaction.Hide,
-        (write, hide) => layer((lines) => write(lines.map(hide)), new Pseudonyms())
-      )
+      Effect.try({
+        try: () => open(name),
+        catch: (error) => new StartError({ detail: ExitCode.unwritable(name, error, "--log-file") })
+      }).pipe(Effect.map((write) => LogRedaction.layer((redacting) => layer(write, redacting))))
   })

@@ -90,7 +90,7 @@ export const hiding = (
   return (text) => secrets.reduce(without, text)
 }
 
-/** Hides the running command's secrets. A logger that does not write to standard error must apply it. */
+/** Hides the running command's secrets. `LogRedaction` applies it to the logs that do not go to standard error. */
 export class Hide extends Context.Reference<Hide>()("hostless/Redaction/Hide", {
   defaultValue: (): (text: string) => string => (text) => text
 }) {}

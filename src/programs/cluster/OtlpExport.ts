@@ -4,7 +4,8 @@ import * as OtlpMetrics from "@effect/opentelemetry/OtlpMetrics"
 import * as OtlpSerialization from "@effect/opentelemetry/OtlpSerialization"
 import * as OtlpTracer from "@effect/opentelemetry/OtlpTracer"
 import * as FetchHttpClient from "@effect/platform/FetchHttpClient"
-import { Layer } from "effect"
+import { Effect, Layer, Logger } from "effect"
+import * as LogRedaction from "../cli/LogRedaction.ts"
 import { version } from "../Version.ts"
 
 interface Target {
@@ -19,9 +20,19 @@ interface Options extends Readonly<Record<"logs" | "metrics" | "traces", Target 
 
 export const layer = ({ exportInterval, logs, metrics, serviceName, traces }: Options): Layer.Layer<never> => {
   const resource = { serviceName, serviceVersion: version }
-  return Layer.mergeAll(
-    logs === null ? Layer.empty : OtlpLogger.layer({ ...logs, resource }),
-    metrics === null ? Layer.empty : OtlpMetrics.layer({ ...metrics, resource, exportInterval }),
-    traces === null ? Layer.empty : OtlpTracer.layer({ ...traces, resource })
+  return LogRedaction.layer((redacting) =>
+    Layer.mergeAll(
+      logs === null
+        ? Layer.empty
+        : Logger.addScoped(Effect.map(OtlpLogger.make({ ...logs, resource }), redacting.logger)),
+      metrics === null ? Layer.empty : OtlpMetrics.layer({ ...metrics, resource, exportInterval }),
+      traces === null
+        ? Layer.empty
+        : Layer.unwrapScoped(
+          Effect.map(OtlpTracer.make({ ...traces, resource }), (sink) => Layer.setTracer(redacting.tracer(sink)))
+        ),
+      // Each log entry also becomes an event of its span.
+      Logger.replace(Logger.tracerLogger, redacting.logger(Logger.tracerLogger))
+    )
   ).pipe(Layer.provide([OtlpSerialization.layerJson, FetchHttpClient.layer]))
 }

@@ -11,6 +11,7 @@ import { readable } from "../../protocol/Ids.ts"
 import { plainUrl } from "../../protocol/Pasted.ts"
 import { connectRooms } from "../../server/ConnectRooms.ts"
 import * as ExitCode from "../cli/ExitCode.ts"
+import * as Logging from "../cli/Logging.ts"
 import { flag } from "../host/backend/Calling.ts"
 import * as BackendToken from "../node/BackendToken.ts"
 import { openBrowser, StartError } from "../node/NodeProgram.ts"
@@ -46,7 +47,7 @@ export const serve = Effect.fnUntraced(function*(target: URL, token: string, hos
   const server = Guarded.httpServer((request, response) => {
     const { pathname } = urlOf(request)
     if (!isSecret(pathname.slice(0, root.length), root)) {
-      return refuse(response, 404, "Open the whole address that \"hostless inspect\" has printed.")
+      return refuse(response, 404, "Open the whole address that \"hostless inspect\" has printed or saved.")
     }
     // A call may wait for a failover, and has a time limit of its own.
     request.socket.setTimeout(0)
@@ -58,6 +59,16 @@ export const serve = Effect.fnUntraced(function*(target: URL, token: string, hos
     ({ message }) => problem(`Cannot serve the inspector on ${host}:${port}: ${message}.`)
   )
   return `http://${host}:${bound}${root}`
+})
+
+/** Anything but a terminal may end up in a log, so it gets the path of a file that only this user can read. */
+const announcementOf = Effect.fnUntraced(function*(page: string) {
+  if (Logging.mayPrintSecrets()) return page
+  const file = yield* RunningNodes.saveInspector(page)
+  if (file !== null) return `The inspector's address is in ${file}`
+  return yield* problem(
+    "The inspector's address is a secret, and cannot be saved in your state directory. Run this in a terminal, or set XDG_STATE_HOME."
+  )
 })
 
 export const command = Command.make("inspect", options, ({ headless, httpPort, token, url }) =>
@@ -73,7 +84,7 @@ export const command = Command.make("inspect", options, ({ headless, httpPort, t
       catch: (error) => problem(readable((error as Error).message.replace(/\s+/g, " ")))
     })
     const page = yield* serve(target, token, yield* Demo.loopback, httpPort)
-    yield* Console.log(page)
+    yield* Console.log(yield* announcementOf(page))
     if (!headless) yield* openBrowser(page)
     return yield* Effect.never
   }).pipe(Effect.catchAll(ExitCode.complain))).pipe(

@@ -52,6 +52,10 @@ export const ownFile: Effect.Effect<string | null> = Effect.map(directory, (node
 export const saveInvitation = (invitation: string): Effect.Effect<string | null, never, Scope.Scope> =>
   keep(`${process.pid}.invitation`, [invitation])
 
+/** Saves the address of this process's inspector, which holds a secret. */
+export const saveInspector = (page: string): Effect.Effect<string | null, never, Scope.Scope> =>
+  keep(`${process.pid}.inspector`, [page])
+
 const fileBytesMax = 16_384
 
 const isAlive = (pid: number): boolean => {
@@ -72,7 +76,7 @@ const parse = (text: string): Running => {
 const running: Effect.Effect<ReadonlyArray<Running>> = Effect.map(directory, (nodes) => {
   const found: Array<{ readonly text: string; readonly atMs: number }> = []
   try {
-    for (const name of readdirSync(nodes).filter((name) => /^\d+(?:\.invitation)?$/.test(name))) {
+    for (const name of readdirSync(nodes).filter((name) => /^\d+(?:\.invitation|\.inspector)?$/.test(name))) {
       const file = join(nodes, name)
       const info = statSync(file, { throwIfNoEntry: false })
       if (info === undefined) continue

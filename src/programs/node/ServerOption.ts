@@ -5,6 +5,7 @@ import { distance } from "fastest-levenshtein"
 import { existsSync } from "node:fs"
 import type { AnyGame } from "../../games/Game.ts"
 import * as ServerFile from "../../layers/host/backend/ServerFile.ts"
+import { markSecret } from "../../layers/http/assets/PrivateFiles.ts"
 import { hooksProblem, StartError } from "../../layers/node/StartChecks.ts"
 import { defineServer, type ServerHooks } from "../../services/backend/ServerHooks.ts"
 import * as OptionChecks from "../cli/OptionChecks.ts"
@@ -70,7 +71,8 @@ const read = async (file: string): Promise<ServerHooks> => {
   // `play` runs from cached code, which cannot import a user's module itself.
   const { importOwn } = await import("../rules/OwnGame.ts")
   return HookOrigins.track(async () => {
-    const exported = await importOwn(file)
+    const { exported, files } = await importOwn(file)
+    for (const path of files) markSecret(path)
     if (exported["default"] === undefined) {
       throw new Error(`${file} has no default export. Add "export default defineServer({ … })" to it.`)
     }

@@ -21,6 +21,7 @@ import * as MutationWatch from "./MutationWatch.ts"
 import * as Reloading from "./Reloading.ts"
 import { addRuleFiles } from "./RuleFiles.ts"
 import * as RulesModules from "./RulesModules.ts"
+import * as ServerSources from "./ServerSources.ts"
 
 /** With `read`, rules that must not be played are accepted too, because only they can apply what they have logged. */
 export type Purpose = "play" | "read"
@@ -84,12 +85,18 @@ const loadFailure = (file: string, error: unknown): string => {
     : `Cannot load ${file}. ${describe(resolve(file), error)}`
 }
 
+export interface Imported {
+  readonly exported: Readonly<Record<string, unknown>>
+  /** The real paths of its own code. See `ServerSources`. */
+  readonly files: ReadonlyArray<string>
+}
+
 /** Imports another module of the user's, compiled like the rules. Rejects with a message for the user. */
-export const importOwn = async (file: string): Promise<Readonly<Record<string, unknown>>> => {
+export const importOwn = async (file: string): Promise<Imported> => {
   try {
-    const { module } = await Compiled.of(resolve(file), "server")
+    const { module, sources = [] } = await Compiled.of(resolve(file), "server")
     if (module !== resolve(file)) process.setSourceMapsEnabled(true)
-    return await import(pathToFileURL(module).href)
+    return { exported: await import(pathToFileURL(module).href), files: await ServerSources.filesOf(file, sources) }
   } catch (error) {
     const failure = loadFailure(file, error)
     throw new Error(failure.includes(basename(file)) ? failure : `Cannot load ${file}. ${failure}`, { cause: error })

@@ -4,12 +4,15 @@ import { pathToFileURL } from "node:url"
 /** On the process, because the loader and the node are in different bundles. */
 const key = Symbol.for("hostless/RuleFiles")
 
-const known = (): ReadonlyArray<string> => Reflect.get(process, key) ?? []
+/** Paths, and the same as URLs. */
+export const ruleFiles = (): ReadonlyArray<string> => Reflect.get(process, key) ?? []
 
 export const addRuleFiles = (paths: ReadonlyArray<string>): void =>
-  void Reflect.set(process, key, [...new Set([...known(), ...paths, ...paths.map((path) => pathToFileURL(path).href)])])
+  void Reflect.set(process, key, [
+    ...new Set([...ruleFiles(), ...paths, ...paths.map((path) => pathToFileURL(path).href)])
+  ])
 
 export const isFromRules = (thrown: unknown): boolean => {
   const frames = thrown instanceof Error ? String(thrown.stack).match(/^ +at .*/gm) ?? [] : []
-  return frames.some((frame) => known().some((file) => frame.includes(file)))
+  return frames.some((frame) => ruleFiles().some((file) => frame.includes(file)))
 }

@@ -2,8 +2,7 @@
  * The one file from which a server starts: its compiled rules and its server file. They remain two modules, held as text,
  * because players may download the rules, and must never get the server file.
  */
-
-const mark = "// A game's server, built by hostless."
+import { serverMark } from "../../protocol/ServerMark.ts"
 
 export interface Modules {
   readonly rules: string
@@ -18,14 +17,16 @@ const start = `if (import.meta.main) {
 `
 
 export const format = ({ rules, server }: Modules): string =>
-  `${mark}\nexport const rules = ${JSON.stringify(rules)}\nexport const server = ${JSON.stringify(server)}\n${start}`
+  `${serverMark}\nexport const rules = ${JSON.stringify(rules)}\nexport const server = ${
+    JSON.stringify(server)
+  }\n${start}`
 
 /**
  * Null if the text is another kind of module.
  * @throws Error if it has been damaged.
  */
 export const parse = (text: string): Modules | null => {
-  if (!text.startsWith(mark)) return null
+  if (!text.startsWith(serverMark)) return null
   const lines = text.split(/\r?\n/)
   const valueOf = (name: keyof Modules): unknown => {
     const head = `export const ${name} = `

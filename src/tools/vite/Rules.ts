@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "
 import { isBuiltin } from "node:module"
 import { basename, dirname, isAbsolute, resolve } from "node:path"
 import type * as Vite from "vite"
+import { serverMark } from "../../protocol/ServerMark.ts"
 import * as BuildPipeline from "./BuildPipeline.ts"
 import { constantsOf, environmentDefaults, type Role } from "./Constants.ts"
 import { commonJsInPlace, ownLocation } from "./OwnLocation.ts"
@@ -60,7 +61,7 @@ export const finish = (
   role: Role,
   sourceOf = fileOf
 ): Omit<NodeModule, "sources"> => {
-  const header = compiledMark + (role === "server" ? `${environmentDefaults(config, code)}\n` : "")
+  const header = compiledMark + (role === "server" ? `${serverMark}\n${environmentDefaults(config, code)}\n` : "")
   return {
     code: header + code.replace(/^#!.*/, ""),
     map: map && JSON.stringify({

@@ -1,6 +1,6 @@
 /** Turns, seat timers, the lobby's timers and results, as a game's own tests meet them. */
 import { assert, describe, it } from "vitest"
-import { game, move, outOfTurn, Schema } from "../../../src/entries/games.ts"
+import { game, keepsDate, move, outOfTurn, Schema } from "../../../src/entries/games.ts"
 import { testRoom } from "../../../src/tools/testkit/index.ts"
 
 const State = Schema.Struct({ log: Schema.Array(Schema.String) })
@@ -164,6 +164,7 @@ describe("turns", () => {
     [{ turns: { ms: 0 } }, /turns.ms is 0/],
     [{ turns: { ms: 5 }, ordering: "committed" }, /needs a clock/],
     [{ onTurnEnd: () => {} }, /onTurnEnd requires turns/],
+    [{ moves: { resign: keepsDate(() => {}) } }, /moves.resign uses keepsDate, which is only for timers/],
     [{ moves: { resign: outOfTurn(() => {}) } }, /outOfTurn, which requires turns/],
     [{ absenceMs: { lobby: 5_000 } }, /requires players.min/],
     [{ absenceMs: { match: 86_400_000 } }, /For longer, set lifetime/]

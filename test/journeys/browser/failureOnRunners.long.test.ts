@@ -46,7 +46,7 @@ it.skipIf(findChromium() === null || !hasPostgres)(
     const refused = await run(inspect, { GAME_BACKEND_TOKEN: "another-token-of-sufficient-length" })
     assert.deepEqual([refused.code, refused.stdout], [1, ""])
     assert.include(refused.stderr, "The backend token is wrong")
-    const address = await new Run(inspect, backend).firstLine()
+    const address = await new Run(inspect, backend).inspector()
 
     const browser = await launch()
     onTestFinished(() => browser.close())

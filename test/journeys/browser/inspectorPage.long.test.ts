@@ -158,7 +158,7 @@ describe.skipIf(findChromium() === null)("the inspector (skipped without Chromiu
     const { id } = await rooms.create({ seats: [{ account: "ada", name: markupName }, { account: markup }] })
     const other = await rooms.create({ seats: [{ account: "bo" }] })
     const inspect = new Run(["inspect", url, "--headless", "--http-port", "0"], { GAME_BACKEND_TOKEN: token })
-    const { page } = await open(await inspect.firstLine(), desktop)
+    const { page } = await open(await inspect.inspector(), desktop)
     const finds = async (found: string) => {
       await press(page, "Find")
       await comes("only that room", async () => (await page.locator("td a code").allTextContents()).join() === found)

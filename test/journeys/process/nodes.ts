@@ -185,6 +185,11 @@ export class Run {
     return printed
   }
 
+  /** The address that `hostless inspect` has saved. */
+  async inspector(): Promise<string> {
+    return readFileSync(/ is in (.+)/.exec(await this.firstLine())![1]!, "utf8").trim()
+  }
+
   /** The invitation of a node that was started with `--private`. Earlier releases print it, and this one saves it. */
   invitation(): Promise<string> {
     return eventually("the invitation", async () => {

@@ -62,7 +62,10 @@ const withPlayers = (tell: (players: PlayersClient<typeof Shop>, stage: Stage) =
 }
 
 const outcomeOf = (update: Promise<unknown>): Promise<string> =>
-  update.then(() => "done", ({ message, reason }: RoomsFailure) => reason === "refused" ? `refused: ${message}` : reason)
+  update.then(
+    () => "done",
+    ({ message, reason }: RoomsFailure) => reason === "refused" ? `refused: ${message}` : reason
+  )
 
 export const stories = {
   "gives a key one outcome, and frees it only after a failure": () =>

@@ -11,12 +11,15 @@ import { connect } from "node:net"
 import { tmpdir } from "node:os"
 import { dirname, join } from "node:path"
 import { buffer } from "node:stream/consumers"
-import { brotliDecompressSync, gunzipSync } from "node:zlib"
+import { brotliDecompressSync, gunzipSync, gzipSync } from "node:zlib"
+import { Gather } from "../../../../src/entries/games.ts"
 import * as HashedNames from "../../../../src/layers/http/assets/HashedNames.ts"
 import * as PublicFiles from "../../../../src/layers/http/assets/PublicFiles.ts"
 import * as StaticPage from "../../../../src/layers/http/assets/StaticPage.ts"
 import * as MeetServer from "../../../../src/layers/http/meet/MeetServer.ts"
 import * as SecretOption from "../../../../src/programs/cli/SecretOption.ts"
+import * as BotMatch from "../../../../src/tools/simulation/BotMatch.ts"
+import * as BuiltServer from "../../../../src/tools/vite/BuiltServer.ts"
 import { get as getFrom, house } from "../page/gatewayHouse.ts"
 
 const address = "127.0.0.1"
@@ -203,6 +206,11 @@ describe.each(Object.entries(servers))("%s", (name, serve) => {
         "bug.json": "{\n  \"hostlessRecording\": 1 }",
         "match.json": Buffer.from("\ufeff{\"hostlessRoom\":1}", "utf16le"),
         "rooms.backup": "{\"hostlessBackup\":1}",
+        "rooms.backup.v1": "{\"hostlessBackup\":7,\"storage\":\"a\"}",
+        "monday.gz": gzipSync(`{"hostlessBackup":2}\n${randomBytes(20_000).toString("hex")}`),
+        "match.jsonl": "{\"hostless\":\"views\",\"format\":1}",
+        "match.bin": BotMatch.record(Gather, { seconds: 1 }),
+        "main.js": BuiltServer.format({ rules: "", server: "" }),
         "server.pem": "",
         "production.env": "KEY=secret"
       }

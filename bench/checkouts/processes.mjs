@@ -5,12 +5,12 @@ import { basename, join, resolve } from "node:path"
 
 const children = new Set()
 
-export const stop = (child) => {
+export const stop = (child, signal = "SIGKILL") => {
   children.delete(child)
-  child.kill("SIGKILL")
+  child.kill(signal)
 }
 
-export const stopAll = () => children.forEach(stop)
+export const stopAll = () => children.forEach((child) => stop(child))
 
 const folder = mkdtempSync(join(tmpdir(), "hostless-bench-"))
 process.on("exit", () => {

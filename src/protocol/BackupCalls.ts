@@ -1,30 +1,32 @@
-/** The requests with which the commands `backup`, `restore`, `rooms discarded`, `rooms recover` and `replay` call a server, and its answers. */
+/** The requests with which the commands `backup`, `restore`, `rehearse`, `rooms discarded`, `rooms recover` and `replay` call a server, and its answers. */
 import { Schema } from "effect"
 import { Count, Name, RoomId } from "./Ids.ts"
 import { type ReplayAnswer, ReplayQuery } from "./MatchReplay.ts"
-import { type Discarded, type Restored, Stop, type Unreadable } from "./Operation.ts"
+import { type Discarded, Stop, type Unreadable } from "./Operation.ts"
+import { PageRequest, type RestoredPage, SnapshotRef } from "./StorageCalls.ts"
+import { type SignIn, SignIns, StoreName } from "./Stores.ts"
 
-/** Each is the file of an exported room, in one line. */
-const Rooms = Schema.Array(Schema.String)
-const after = Schema.NullOr(RoomId)
+const Lines = Schema.Array(Schema.String)
+/** Null on peers, which have no snapshots. */
+const snapshot = Schema.NullOr(SnapshotRef)
 
 export const requests = {
-  "backup": Schema.Struct({ after }),
-  /** The matches that `backup` leaves out, because the running version does not continue them. */
-  "backup-set-aside": Schema.Struct({ after: Schema.NullOr(Schema.String) }),
-  "backup-players": Schema.Struct({ after: Schema.NullOr(Schema.String.pipe(Schema.pattern(/^[0-9a-f]{32}$/))) }),
-  "restore-players": Schema.Struct({ players: Schema.Array(Schema.String).pipe(Schema.maxItems(512)) }),
+  "backup-begin": Schema.Struct({}),
+  "backup": Schema.Struct({ snapshot, ...PageRequest.fields }),
+  "backup-end": Schema.Struct({ snapshot }),
   "stop": Stop.omit("_tag"),
   /** `sample` has the backup's first rooms. With `continues`, the target may have rooms. */
-  "check-restore": Schema.Struct({
+  "restore-begin": Schema.Struct({
     game: Name,
     version: Count,
     rooms: Count,
-    sample: Rooms,
+    players: Count,
+    signIns: SignIns,
+    sample: Lines,
     continues: Schema.Boolean
   }),
-  "restore": Schema.Struct({ rooms: Rooms }),
-  "discarded": Schema.Struct({ after }),
+  "restore": Schema.Struct({ store: StoreName, lines: Lines }),
+  "discarded": Schema.Struct({ after: Schema.NullOr(RoomId) }),
   "recover": Schema.Struct({ key: Schema.String, id: Schema.String }),
   "replays": Schema.Struct({ query: ReplayQuery })
 }
@@ -32,21 +34,37 @@ export const requests = {
 export type CallName = keyof typeof requests
 export type RequestOf<Name extends CallName> = typeof requests[Name]["Type"]
 
-export interface BackupPage<Cursor> {
-  readonly rooms: ReadonlyArray<string>
+/** What a backup does not hold. */
+export type LeftOut = "replays" | "expired" | "discarded"
+
+/** Some lines of one store. A page may be empty without being the last. */
+export interface BackupPage {
+  readonly lines: ReadonlyArray<string>
+  /** How many of the lines are matches that the running version does not continue. */
+  readonly setAside: number
   readonly unreadable: ReadonlyArray<Unreadable>
-  readonly next: Cursor | null
+  readonly leftOut: Readonly<Partial<Record<LeftOut, number>>>
+  readonly next: string | null
 }
 
+export const emptyPage: BackupPage = { lines: [], setAside: 0, unreadable: [], leftOut: {}, next: null }
+
 export interface Answers {
-  readonly "backup": BackupPage<RoomId> & { readonly game: string; readonly version: number }
-  readonly "backup-set-aside": BackupPage<string>
-  readonly "backup-players": { readonly players: ReadonlyArray<string>; readonly next: string | null }
-  /** The accounts that already have other data. */
-  readonly "restore-players": { readonly taken: ReadonlyArray<string> }
+  readonly "backup-begin": {
+    readonly game: string
+    readonly version: number
+    /** Random ids. Two backups are of one storage or peer cluster if they share one. */
+    readonly origins: ReadonlyArray<string>
+    readonly signIns: ReadonlyArray<SignIn>
+    readonly snapshot: SnapshotRef | null
+  }
+  /** A text says why the snapshot is no longer open. The backup then has to begin again. */
+  readonly "backup": { readonly page: BackupPage | string }
+  readonly "backup-end": object
   readonly "stop": { readonly isStopped: boolean }
-  readonly "check-restore": object
-  readonly "restore": { readonly rooms: ReadonlyArray<{ readonly id: string; readonly result: Restored }> }
+  /** The backup's ways to sign in that the server lacks. */
+  readonly "restore-begin": { readonly lacks: ReadonlyArray<SignIn> }
+  readonly "restore": RestoredPage
   readonly "discarded": { readonly histories: ReadonlyArray<Discarded>; readonly next: RoomId | null }
   readonly "recover": { readonly id: string; readonly isRepeat: boolean }
   readonly "replays": { readonly answer: ReplayAnswer }

@@ -19,3 +19,6 @@ export const largeBytes = 128 * 1024
 
 /** Such a row is written by itself, so that other rooms do not wait for it. */
 export const isLargeRow = ({ bytes }: { readonly bytes: Uint8Array }): boolean => bytes.length > largeBytes
+
+/** A page of a snapshot has at most this many names, and ends early once their rows have this size. */
+export const snapshotPage = { names: 250, bytes: 512 * 1024 } as const

@@ -3,6 +3,7 @@ import { Schema } from "effect"
 import { RoomSnapshot } from "./Event.ts"
 import { Count, RoomId } from "./Ids.ts"
 import { ReplayAnswer, ReplayRequest } from "./MatchReplay.ts"
+import { optional } from "./Optional.ts"
 
 /** Play stops at `begin`. It resumes at `cancel`, or if no `keep` comes in time, unless `finish` has made the stop final. */
 export const Stop = Schema.TaggedStruct("stop", {
@@ -18,7 +19,7 @@ export const Operation = Schema.Union(
   Schema.TaggedStruct("restore", { state: RoomSnapshot }),
   Schema.TaggedStruct("discarded", { after: Schema.NullOr(RoomId) }),
   Schema.TaggedStruct("history", { key: Schema.String }),
-  /** A page of the matches that are stored but not listed, because the running version does not continue them. */
+  /** A page of the matches that a peer has stored but does not list, because the running version does not continue them. */
   Schema.TaggedStruct("set-aside", { after: Schema.NullOr(Schema.String) }),
   Schema.TaggedStruct("replays", { request: ReplayRequest })
 )
@@ -29,10 +30,20 @@ export type Operation = typeof Operation.Type
  * - `present`: the match is here already, and is left as it is.
  * - `unused`: it does not fit these rules, and nobody has played in it.
  * - `set-aside`: no migration connects its version with these rules.
- * - `taken`: another match has its name.
+ * - `taken`: another match has its name, or the player has other data.
  * - `ended`: the match has ended here, or has been deleted.
+ * - `unkept`: these servers keep no replays.
  */
-export const Restored = Schema.Literal("restored", "closed", "present", "unused", "set-aside", "taken", "ended")
+export const Restored = Schema.Literal(
+  "restored",
+  "closed",
+  "present",
+  "unused",
+  "set-aside",
+  "taken",
+  "ended",
+  "unkept"
+)
 export type Restored = typeof Restored.Type
 
 /** A history that has lost to another one. */
@@ -61,7 +72,12 @@ export const Outcome = Schema.Union(
   Schema.TaggedStruct("restore", { result: Restored }),
   Schema.TaggedStruct("discarded", { histories: Schema.Array(Discarded), next: Schema.NullOr(RoomId) }),
   Schema.TaggedStruct("history", { state: Schema.NullOr(RoomSnapshot) }),
-  Schema.TaggedStruct("set-aside", { rooms: Schema.Array(StoredRoom), next: Schema.NullOr(Schema.String) }),
+  /** The first page also counts the files on this peer's disk that no backup holds. */
+  Schema.TaggedStruct("set-aside", {
+    rooms: Schema.Array(StoredRoom),
+    leftOut: optional(Schema.Struct({ replays: Count, expired: Count })),
+    next: Schema.NullOr(Schema.String)
+  }),
   Schema.TaggedStruct("replays", { answer: ReplayAnswer })
 )
 export type Outcome = typeof Outcome.Type

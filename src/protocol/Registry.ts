@@ -9,6 +9,7 @@ import { Listing } from "./Listing.ts"
 import { optional } from "./Optional.ts"
 import { bytesUpTo } from "./PlainData.ts"
 import { membersMax, ReignCause } from "./Reign.ts"
+import { SignIns } from "./Stores.ts"
 
 /** The number of shards per game version. Each room belongs to one shard. */
 export const shardCount = 60
@@ -76,6 +77,10 @@ export const Registry = Schema.Struct({
    * When the first runner joined, in milliseconds since 1970. It distinguishes a wiped storage from its predecessor.
    */
   foundedMs: Count,
+  /** The storage's random id, which its backups carry. A `join` gives it one, and a restore a new one. */
+  id: optional(Nonce),
+  /** The ways to sign in that its servers have had. Missing until a runner has reported its own. */
+  signIns: optional(SignIns),
   /** Grows by one with every change. */
   version: Count,
   /** The last member number that was assigned. */
@@ -112,7 +117,16 @@ export type LockChange = typeof LockChange.Type
  * or repeated.
  */
 export const Command = Schema.Union(
-  Schema.TaggedStruct("join", { applicant: Applicant, joined: Count, atMs: Count, isUnused: flag }),
+  Schema.TaggedStruct("join", {
+    applicant: Applicant,
+    joined: Count,
+    atMs: Count,
+    isUnused: flag,
+    // The ways to sign in that the runner has, and those that its operator has given up.
+    signIns: optional(Schema.Struct({ has: SignIns, drops: SignIns }))
+  }),
+  // A backup is about to be restored.
+  Schema.TaggedStruct("renew", { id: Nonce, signIns: SignIns }),
   // `isUsed` also clears the member's `isUnused`. `waives` sets it, if that challenge is still open.
   Schema.TaggedStruct("say", {
     by: Count,

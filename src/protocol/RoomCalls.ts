@@ -14,6 +14,7 @@ import { ListedRoom, ShardGroup } from "./Registry.ts"
 import { ChangeAnswer, RoomChange } from "./RoomChange.ts"
 import { FailureQuery, SavedFailure } from "./SavedFailure.ts"
 import { OwnRoomsAfter } from "./SessionRequests.ts"
+import { StorageAnswer, StorageRequest } from "./StorageCalls.ts"
 
 /** The calls behind `RoomPort`. Those that name a room go to its owner, and the others to any runner. */
 export const PortCall = Schema.Union(
@@ -29,6 +30,7 @@ export const PortCall = Schema.Union(
   Schema.TaggedStruct("failures", { query: FailureQuery }),
   /** A `stop` goes to every runner, and a `restore` to the room's owner. */
   Schema.TaggedStruct("operate", { operation: Operation }),
+  Schema.TaggedStruct("storage", { request: StorageRequest }),
   /** Which rooms do you host? With `stores`, bring their listings up to date first. */
   Schema.TaggedStruct("awake", { stores: Schema.Boolean })
 )
@@ -72,10 +74,11 @@ export const RoomAnswer = Schema.Union(
   Schema.TaggedStruct("recent", { recording: Schema.NullOr(Schema.Uint8ArrayFromSelf) }),
   Schema.TaggedStruct("failures", { found: Schema.Array(SavedFailure) }),
   Schema.TaggedStruct("operate", { outcome: Outcome }),
+  Schema.TaggedStruct("storage", { answer: StorageAnswer }),
   /** Ask the room's owner in this group. */
   Schema.TaggedStruct("elsewhere", { group: ShardGroup }),
   Schema.TaggedStruct("failed", {
-    reason: Schema.Literal("unavailable", "unreadable", "unsupported"),
+    reason: Schema.Literal("unavailable", "unreadable", "unsupported", "invalid", "conflict"),
     detail: Schema.String
   })
 )

@@ -7,6 +7,7 @@ import type { Epoch } from "../../protocol/Ids.ts"
 import { type Command, type Lock, type Member, type Registry, shardCount } from "../../protocol/Registry.ts"
 import { membersMax, type ReignCause } from "../../protocol/Reign.ts"
 import { formats } from "../../protocol/StoredFormat.ts"
+import type { SignIn } from "../../protocol/Stores.ts"
 
 type Locks = ReadonlyArray<Lock | null>
 type CommandOf<T> = Extract<Command, { readonly _tag: T }>
@@ -86,8 +87,14 @@ const withVersion = (registry: Registry, version: number, atMs: number): Registr
   return { ...rest, ...(version > 1 && { highest: version }), ...(hasReturned && { returned: { atMs, above } }) }
 }
 
+const signInsWith = (
+  { signIns = [] }: Registry,
+  added: ReadonlyArray<SignIn>,
+  dropped: ReadonlyArray<SignIn>
+): ReadonlyArray<SignIn> => [...new Set([...signIns.filter((one) => !dropped.includes(one)), ...added])].sort()
+
 /** Admits a runner. A member with the same peer id is removed, because stored logs may lack its expulsion. */
-const join = (registry: Registry, { applicant, atMs, isUnused, joined }: CommandOf<"join">): Registry => {
+const join = (registry: Registry, { applicant, atMs, isUnused, joined, signIns }: CommandOf<"join">): Registry => {
   const before = registry.members.find(({ peerId }) => peerId === applicant.peerId)
   const rest = before === undefined ? registry : without(registry, before, "crash")
   if (joined !== registry.joined || rest.members.length >= membersMax) return registry
@@ -104,6 +111,8 @@ const join = (registry: Registry, { applicant, atMs, isUnused, joined }: Command
     // A runner joins only members that it has links to, so no release that reads less has a lease now.
     format: formats.registry,
     foundedMs: rest.foundedMs || atMs,
+    id: rest.id ?? applicant.process,
+    ...(signIns && { signIns: signInsWith(rest, signIns.has, signIns.drops) }),
     joined: member.number,
     members: [...rest.members, member]
   }
@@ -131,6 +140,11 @@ const said = { known: { isKnown: true }, alive: { challenged: 0 }, draining: { i
 const changed = (registry: Registry, command: Command): Registry => {
   if (command._tag === "join") return join(registry, command)
   if (command._tag === "restored") return restored(registry, command)
+  if (command._tag === "renew") {
+    return registry.id === command.id
+      ? registry
+      : { ...registry, id: command.id, signIns: signInsWith(registry, command.signIns, []) }
+  }
   const member = memberOf(registry, "whom" in command ? command.whom : command.by)
   if (member === undefined) return registry
   switch (command._tag) {

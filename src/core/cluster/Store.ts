@@ -1,5 +1,6 @@
 /** A registry and its journals in memory, with the behaviour of every `ClusterStorage`. */
 import type { RoomId } from "../../protocol/Ids.ts"
+import { snapshotPage } from "../../protocol/JournalLimits.ts"
 import type { Listing } from "../../protocol/Listing.ts"
 import { ownRoomsMax } from "../../protocol/OwnRoomOrder.ts"
 import {
@@ -79,6 +80,17 @@ export class Store implements JournalRules.Tables<Listing> {
       })
     )
     return { found, next: names[limit - 1] ?? null }
+  }
+
+  /** A copy of the journals, which later writes leave alone. */
+  copy(): Store {
+    return new Store(this.registry, [...this.journals])
+  }
+
+  /** The journals of the next page of names. */
+  journalsAfter(after: string): ReadonlyArray<{ group: string; room: RoomId; rows: ReadonlyArray<JournalRow> }> {
+    const { found } = this.search({ groups: this.groups(), after: after as RoomId, limit: snapshotPage.names })
+    return found.map(({ group, room }) => ({ group, room, rows: this.journal(group, room) }))
   }
 
   groups(): ReadonlyArray<string> {

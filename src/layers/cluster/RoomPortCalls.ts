@@ -1,9 +1,10 @@
 /** `RoomPort` on a gateway or a runner. It sends each call to the runner that can answer it (`runner/PortAnswers`). */
-import { Effect, Random, Schedule } from "effect"
+import { Effect, Either, Random, Schedule } from "effect"
 import { locksOf, memberOf } from "../../core/cluster/Registry.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import type { Outcome, Stop } from "../../protocol/Operation.ts"
 import type { PortCall, RoomAnswer, RoomAnswerOf } from "../../protocol/RoomCalls.ts"
+import type { StorageAnswer, StorageAnswerOf, StorageRequest } from "../../protocol/StorageCalls.ts"
 import type { RoomPortService } from "../../services/clients/RoomPort.ts"
 import { RoomsError } from "../../services/clients/RoomsError.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
@@ -112,17 +113,39 @@ export const make = Effect.fnUntraced(function*(group: string, post: Post, answe
     return found.flat()
   })
 
+  const askOne = <C extends PortCall>(runner: PeerId, call: C): Effect.Effect<RoomAnswerOf<C["_tag"]>, RoomsError> =>
+    Effect.flatMap(
+      send(runner, call),
+      (answer) => answer._tag === call._tag ? Effect.succeed(answer as RoomAnswerOf<C["_tag"]>) : errorOf(answer)
+    )
+
   /** Every runner has to answer, because one that is not reached may be playing on. */
-  const stopAll = Effect.fnUntraced(function*(operation: Stop) {
+  const askAll = Effect.fnUntraced(function*<C extends PortCall>(call: C) {
     const { members } = known.now
     if (members.length === 0) return yield* unavailable("No runner is ready.")
-    let isStopped = true
-    for (const { peerId } of members) {
-      const answer = yield* send(peerId, { _tag: "operate", operation })
-      if (answer._tag !== "operate" || answer.outcome._tag !== "stop") return yield* errorOf(answer)
-      isStopped &&= answer.outcome.isStopped
+    // One runner's failure must not keep the call from the others.
+    const answers = members.map(({ peerId }) => Effect.either(askOne(peerId, call)))
+    return yield* Either.all(yield* Effect.all(answers, { concurrency: "unbounded" }))
+  })
+
+  const stopAll = (operation: Stop): Effect.Effect<Outcome, RoomsError> =>
+    Effect.map(askAll({ _tag: "operate", operation }), (all) => (
+      { _tag: "stop", isStopped: all.every(({ outcome }) => outcome._tag === "stop" && outcome.isStopped) }
+    ))
+
+  const storage = Effect.fnUntraced(function*(request: StorageRequest): Effect.fn.Return<StorageAnswer, RoomsError> {
+    const call = { _tag: "storage", request } as const
+    if (request._tag === "flush") {
+      const all = (yield* askAll(call)).map(({ answer }) => answer as StorageAnswerOf<"flush">)
+      const agree = new Set(all.flatMap(({ placement }) => placement ?? [])).size <= 1
+      return agree ? all[0]! : yield* unavailable("Rooms are moving between the servers.")
     }
-    return { _tag: "stop", isStopped } as Outcome
+    if (!("snapshot" in request)) return (yield* ask(call)).answer
+    const { runner } = request.snapshot
+    if (known.now.members.some(({ peerId }) => peerId === runner)) return (yield* askOne(runner, call)).answer
+    return request._tag === "page"
+      ? { _tag: "page", piece: "The server that held the snapshot has stopped." }
+      : { _tag: "close" }
   })
 
   const port: RoomPortService = {
@@ -137,6 +160,7 @@ export const make = Effect.fnUntraced(function*(group: string, post: Post, answe
       (operation._tag === "stop"
         ? stopAll(operation)
         : Effect.map(ask({ _tag: "operate", operation }), ({ outcome }) => outcome)) as never,
+    storage: storage as RoomPortService["storage"],
     erasure
   }
   return port

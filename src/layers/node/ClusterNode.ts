@@ -8,6 +8,7 @@ import { Clock, Effect, Layer } from "effect"
 import { nameOf } from "../../protocol/Ids.ts"
 import { usualPorts } from "../../protocol/Ports.ts"
 import type { AdvertisedPlace } from "../../protocol/Registry.ts"
+import type { SignIn } from "../../protocol/Stores.ts"
 import { Accounts } from "../../services/clients/Accounts.ts"
 import { ofServer } from "../../services/clients/Capacity.ts"
 import { Discovery, type Place } from "../../services/Discovery.ts"
@@ -31,6 +32,7 @@ import { OwnLink } from "../cluster/OwnLink.ts"
 import * as RunnerEngine from "../cluster/runner/RunnerEngine.ts"
 import * as RunnerPlaces from "../cluster/RunnerPlaces.ts"
 import * as SharedLayers from "../cluster/SharedLayers.ts"
+import * as SignIns from "../cluster/stores/SignIns.ts"
 import * as TrustedKeysStored from "../cluster/TrustedKeysStored.ts"
 import * as PlayersStored from "../host/players/PlayersStored.ts"
 import * as PageOperations from "../http/page/PageOperations.ts"
@@ -79,6 +81,8 @@ export interface RunnerOptions extends Options, Pick<RunnerEngine.Options, "jour
   readonly storage: ClusterStoragePostgres.Options | EmbeddedStorage.Options
   /** The game's name, to confirm that it may start on a storage that holds only other games' unfinished rooms. It is needed once. */
   readonly newGame?: string | undefined
+  /** Confirms that the server file no longer has these members, which the storage has been served with. It is needed once. */
+  readonly without?: ReadonlyArray<SignIn> | undefined
 }
 
 export interface GatewayOptions
@@ -159,7 +163,9 @@ const playersOf = ({ cluster = ClusterConfig.defaults.cluster, game, storage }: 
     game,
     cluster,
     Effect.fnUntraced(function*(need) {
-      if (storage !== undefined && "url" in storage) return yield* (yield* postgres).makePlayers(storage.url)
+      if (storage !== undefined && "url" in storage) {
+        return yield* (yield* postgres).makePlayers(storage.url, `${game.name}/${cluster}`)
+      }
       return yield* new StartError({
         detail: `${need} cannot work on a gateway without the runners' database. Add --storage.`
       })
@@ -238,6 +244,7 @@ const runnerAt = (options: RunnerOptions, bound: Place, advertised: AdvertisedPl
     Layer.provideMerge(TrustedKeysStored.layer),
     Layer.provideMerge(playersOf(options)),
     Layer.provide(warnIfForgetful(options.game)),
+    Layer.provide(SignIns.guard(options.without)),
     Layer.provide(storageOf(options, bound)),
     labelled,
     Layer.provideMerge(selfOf(options, Layer.effect(NodeIdentity, identity)))
@@ -259,7 +266,7 @@ const runnerAt = (options: RunnerOptions, bound: Place, advertised: AdvertisedPl
  */
 export const gatewayLayer = (options: GatewayOptions) =>
   WebGatewayHttp.layer.pipe(
-    Layer.provide(warnIfAlone(options)),
+    Layer.provide([warnIfAlone(options), SignIns.gatewayGuard]),
     Layer.provideMerge(SessionsServed.layer),
     Layer.provide(Monitoring.readiness("gateway")),
     Layer.provideMerge(RoomsOverPort.layer),

@@ -12,7 +12,7 @@ const nodeOptionGroups: Readonly<Record<string, string>> = {
   "Playing": "name cluster bots headless share",
   "Your own game": "game server hz scene app allow-origin allow-embed",
   "Private games": "private join join-file",
-  "Saved matches": "storage data-dir journal-sync journal-keep new-game undo-version recover",
+  "Saved matches": "storage data-dir journal-sync journal-keep new-game without undo-version recover",
   "Network": "ip advertise peer transport http-port discovery-port link-port beat-port control-port client-port",
   "Over the internet (WebRTC)": "relay stun turn turn-user turn-password turn-credentials relay-only",
   "Behind a proxy": "origin trust-proxy proxy-ip proxy-hops proxy-header",

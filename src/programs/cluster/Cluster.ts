@@ -61,6 +61,7 @@ const runnerOptions = {
     "the TCP port for other runners and gateways (default: 43234, or the next free port)"
   ),
   newGame: ClusterOptions.newGame,
+  without: ClusterOptions.without,
   advertise: ClusterOptions.advertise,
   dataDir: OptionChecks.optional(
     Options.text("data-dir"),
@@ -117,6 +118,7 @@ export const runner = Command.make("runner", runnerOptions, (given) =>
         guest,
         journalSync: Option.getOrUndefined(given.journalSync),
         newGame: Option.getOrUndefined(given.newGame),
+        without: Option.getOrUndefined(given.without),
         undoVersion: Option.getOrUndefined(given.undoVersion)
       }, privacy))
     yield* Effect.provide(Effect.provide(run, hooks), yield* LogFile.layerOf(given.logFile))

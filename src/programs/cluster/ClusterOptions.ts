@@ -3,6 +3,7 @@ import { Options } from "@effect/cli"
 import { Config, Effect } from "effect"
 import * as StaticPlaces from "../../layers/network/discovery/StaticPlaces.ts"
 import * as StorageAddress from "../../layers/node/StorageAddress.ts"
+import { type SignIn, signIns } from "../../protocol/Stores.ts"
 import * as OptionChecks from "../cli/OptionChecks.ts"
 import { StartError } from "../node/NodeProgram.ts"
 
@@ -22,7 +23,16 @@ export const storage = (description: string) =>
 export const newGame = OptionChecks.optional(
   Options.text("new-game"),
   "NAME",
-  "this game's name, to confirm once that it may start on a storage that holds only other games' unfinished rooms"
+  "this game's name, to confirm once that it may start on a storage that holds only other games' unfinished rooms, players or replays"
+)
+
+export const without = OptionChecks.optional(
+  OptionChecks.parsed("without", "guests, onAuth, or both with a comma between them", (text) => {
+    const names = text.split(",").map((name) => signIns.find((one) => one.toLowerCase() === name.trim().toLowerCase()))
+    return names.includes(undefined) ? null : [...new Set(names as ReadonlyArray<SignIn>)]
+  }),
+  "guests|onAuth",
+  "confirms once that the server file no longer has this member, which the storage has been served with"
 )
 
 /** A fixed key for pages and metrics, shared by all processes and kept across restarts. */

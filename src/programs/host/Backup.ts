@@ -1,26 +1,30 @@
-/** `hostless backup`: saves all rooms of running servers in one file. */
+/** `hostless backup`: saves the rooms and players of running servers in one file. */
 import { Args, Command } from "@effect/cli"
 import { Clock, Console, Effect, Exit, Random, Stream } from "effect"
-import type { Answers, BackupPage } from "../../protocol/BackupCalls.ts"
+import type { LeftOut } from "../../protocol/BackupCalls.ts"
 import type { Unreadable } from "../../protocol/Operation.ts"
+import { storeNames } from "../../protocol/Stores.ts"
 import * as OutputFile from "../cli/OutputFile.ts"
 import * as BackupFile from "./backend/BackupFile.ts"
+import * as BackupPages from "./backend/BackupPages.ts"
 import { complain, connect, type Connection, flag, target } from "./backend/Calling.ts"
+import * as EarlierBackups from "./backend/EarlierBackups.ts"
 import * as Progress from "./backend/Progress.ts"
-import { countPlayers, playerPages } from "./backend/StoredPlayers.ts"
 
 const options = {
   file: Args.withDescription(
     Args.text({ name: "file" }),
-    "the file to write; an earlier backup of the same version is replaced"
+    "the file to write; an earlier backup of the same storage and version is replaced, and any other is renamed"
   ),
-  stop: flag("stop", "stops play first, until the servers restart, so that the backup has every move"),
+  stop: flag("stop", "stops play first, until the servers restart, so that the backup has every move and the replays"),
   url: target.url,
   token: target.token
 }
 
-const kind: OutputFile.Kind = { kind: "a backup", option: "FILE", startsLike: BackupFile.startsLikeBackup }
 const namedMax = 20
+const attemptsMax = 3
+/** Well within the time after which the servers resume play by themselves. */
+const keepStoppedEveryMs = 10_000
 
 type Hold = (step: "keep" | "finish") => Effect.Effect<unknown, string>
 
@@ -39,79 +43,83 @@ const stopPlay = Effect.fnUntraced(function*(ask: Connection) {
   return hold
 })
 
-/**
- * The new name of the earlier backup, or null if it may be replaced. One of another version may be the only way back from
- * a faulty migration.
- */
-const nameForEarlier = Effect.fnUntraced(function*(file: string, current: Answers["backup"]) {
-  if (!OutputFile.holdsData(file)) return null
-  const earlier = yield* BackupFile.headerOf(file)
-  const label = earlier?.game === current.game ? `v${earlier.version}` : "earlier"
-  if (label === `v${current.version}`) return null
-  const name = `${file}.${label}`
-  yield* OutputFile.check(name, kind)
-  return name
-})
+/** Reads one snapshot into a file that has no name yet. */
+const download = Effect.fnUntraced(function*(ask: Connection, writer: BackupFile.Writer, isMove: boolean) {
+  const show = yield* Progress.make
+  const { pages, ...source } = yield* BackupPages.open(ask, isMove ? "move" : "backup")
+  const header = yield* writer.begin({ ...source, atMs: yield* Clock.currentTimeMillis })
+  const unreadable: Array<Unreadable> = []
+  const leftOut: Record<LeftOut, number> = { replays: 0, expired: 0, discarded: 0 }
+  let setAside = 0
+  for (const store of storeNames) {
+    yield* Stream.runForEach(
+      pages(store),
+      Effect.fnUntraced(function*(page) {
+        yield* writer.add(page.lines)
+        unreadable.push(...page.unreadable)
+        setAside += page.setAside
+        for (const [what, count] of Object.entries(page.leftOut)) leftOut[what as LeftOut] += count
+        if (page.next !== null && writer.counts[store] > 0) {
+          yield* show(`Saved ${Progress.count(writer.counts[store], store)} so far`)
+        }
+      })
+    )
+  }
+  return { header, leftOut, setAside, unreadable }
+}, Effect.scoped)
 
 const save = Effect.fnUntraced(function*({ file, stop, ...given }: Command.Command.ParseConfig<typeof options>) {
-  yield* OutputFile.check(file, kind)
+  yield* OutputFile.check(file, EarlierBackups.kind)
   const ask = yield* connect(given)
   const writer = yield* BackupFile.create(file)
-  const show = yield* Progress.make
   const hold: Hold = stop ? yield* stopPlay(ask) : () => Effect.void
-  const unreadable: Array<Unreadable> = []
-  let rooms = 0
-  const addAll = Effect.fnUntraced(function*<Cursor>(
-    start: BackupPage<Cursor>,
-    pageAfter: (after: Cursor) => Effect.Effect<BackupPage<Cursor>, string>
-  ) {
-    for (let page = start;; page = yield* pageAfter(page.next)) {
-      yield* writer.add(page.rooms)
-      unreadable.push(...page.unreadable)
-      rooms += page.rooms.length
-      yield* hold("keep")
-      if (page.next === null) return
-      yield* show(`Saved ${Progress.count(rooms)} so far`)
-    }
-  })
-  const first = yield* ask("backup", { after: null })
-  yield* writer.begin({ game: first.game, version: first.version, atMs: yield* Clock.currentTimeMillis })
-  yield* addAll(first, (after) => ask("backup", { after }))
-  const continued = rooms
-  const setAsideAfter = (after: string | null) => ask("backup-set-aside", { after })
-  yield* addAll(yield* setAsideAfter(null), setAsideAfter)
-  // The players come last, so every result is either waiting in a saved room or part of their data.
-  let players = 0
-  yield* Stream.runForEach(playerPages(ask), (lines) => {
-    players += lines.length
-    return Effect.zipRight(writer.add(lines), hold("keep"))
-  })
-  // The earlier backup may hold the only copy of the rooms that this one lacks.
-  const path = unreadable.length > 0 && OutputFile.holdsData(file) ? `${file}.incomplete` : file
-  const keptAs = path === file ? yield* nameForEarlier(file, first) : null
-  yield* writer.finish(path, keptAs)
+  const { header, ...found } = yield* download(ask, writer, stop).pipe(
+    Effect.retry({ times: attemptsMax - 1, while: (error) => error instanceof BackupPages.SnapshotLost }),
+    Effect.catchTag(
+      "SnapshotLost",
+      ({ detail }) => Effect.fail(`The backup was interrupted ${attemptsMax} times, and nothing was saved. ${detail}`)
+    ),
+    Effect.raceFirst(Effect.forever(Effect.delay(hold("keep"), keepStoppedEveryMs)))
+  )
+  yield* hold("keep")
+  // The earlier backup may hold the only copy of what this one lacks.
+  const path = found.unreadable.length > 0 && OutputFile.holdsData(file) ? `${file}.incomplete` : file
+  yield* writer.finish
+  const kept = yield* Effect.uninterruptible(Effect.zipLeft(EarlierBackups.makeWay(path, header), writer.rename(path)))
   yield* hold("finish")
-  return { path, keptAs, players, rooms, setAside: rooms - continued, unreadable }
+  return { ...found, counts: writer.counts, kept, path }
 }, Effect.scoped)
+
+const keptBecause: Readonly<Record<EarlierBackups.Kept["reason"], string>> = {
+  storage: "The earlier backup is of another storage or release",
+  version: "The earlier backup is of other rules"
+}
+
+const describeLeftOut = (leftOut: Readonly<Record<LeftOut, number>>): string =>
+  new Intl.ListFormat("en-GB").format(
+    Object.entries(leftOut).flatMap(([what, count]) => count > 0 ? Progress.count(count, what as LeftOut) : [])
+  )
 
 export const command = Command.make("backup", options, (given) =>
   Effect.gen(function*() {
-    const { keptAs, path, players, rooms, setAside, unreadable } = yield* save(given)
+    const { counts, kept, leftOut, path, setAside, unreadable } = yield* save(given)
     yield* Console.log(
-      `Saved ${Progress.count(rooms)} in ${path}. It contains hidden information and account ids.`
+      `Saved ${Progress.count(counts.rooms)} in ${path}. It contains hidden information and account ids.`
     )
-    if (players > 0) yield* Console.log(`It also has the data of ${countPlayers(players)}.`)
-    if (path !== given.file) yield* Console.log(`${given.file} still holds the earlier backup.`)
-    if (keptAs !== null) yield* Console.log(`The earlier backup is of other rules, so it was kept as ${keptAs}.`)
     if (setAside > 0) {
       yield* Console.log(`That includes ${Progress.count(setAside)} that the running version has set aside.`)
     }
+    if (counts.players > 0) yield* Console.log(`It also has the data of ${Progress.count(counts.players, "players")}.`)
+    if (counts.replays > 0) yield* Console.log(`It also has ${Progress.count(counts.replays, "replays")}.`)
+    const missing = describeLeftOut(leftOut)
+    if (missing !== "") yield* Console.log(`It leaves out ${missing}.`)
+    if (path !== given.file) yield* Console.log(`${given.file} still holds the earlier backup.`)
+    for (const one of kept) yield* Console.log(`${keptBecause[one.reason]}, so it was kept as ${one.path}.`)
     if (given.stop) yield* Console.log("Play stays stopped until the servers restart. Shut them down now.")
     if (unreadable.length === 0) return
     const reasons = unreadable.slice(0, namedMax).map(({ detail, id }) => `${id}: ${detail}`)
-    yield* complain(
-      [`The backup lacks ${Progress.count(unreadable.length)} that cannot be read.`, ...reasons].join("\n")
-    )
+    const lacking = Progress.count(unreadable.length, "items")
+    yield* complain([`The backup lacks ${lacking} that cannot be read.`, ...reasons].join("\n"))
   }).pipe(Effect.catchAll(complain))).pipe(
-    Command.withDescription("Saves all rooms of running servers in one file, while players play.")
+    Command.withDescription("Saves the rooms and players of running servers in one file, while players play.")
   )

@@ -1,6 +1,6 @@
 /** `hostless rehearse`: tries new rules on the stored rooms. It only reads, so their servers can keep running. */
 import { Command, Options } from "@effect/cli"
-import { Clock, Effect, Logger, LogLevel, Option } from "effect"
+import { Chunk, Clock, Effect, Logger, LogLevel, Option, Stream } from "effect"
 import { existsSync } from "node:fs"
 import { join } from "node:path"
 import { markOf, outranksIn } from "../../core/storage/sleep/Marks.ts"
@@ -14,6 +14,7 @@ import type { Disk, FileInfo } from "../../layers/storage/journal/Disk.ts"
 import * as JournalFiles from "../../layers/storage/journal/JournalFiles.ts"
 import * as Owner from "../../layers/storage/journal/Owner.ts"
 import * as Recovery from "../../layers/storage/journal/Recovery.ts"
+import { type ByStore, type StoreName, storeNames } from "../../protocol/Stores.ts"
 import { DetailedError } from "../../services/node/DetailedError.ts"
 import { JournalError } from "../../services/storage/Journal.ts"
 import * as ExitCode from "../cli/ExitCode.ts"
@@ -24,8 +25,9 @@ import type { StoredState } from "../cluster/StoredStates.ts"
 import { gameOf } from "../look/replay/Files.ts"
 import * as BackendToken from "../node/BackendToken.ts"
 import * as NodeOptions from "../node/NodeOptions.ts"
+import * as BackupPages from "./backend/BackupPages.ts"
 import * as Calling from "./backend/Calling.ts"
-import { describePlayers, rehearsePlayers } from "./backend/StoredPlayers.ts"
+import * as TableRehearsal from "./backend/TableRehearsal.ts"
 import { describe, failed, type Judge, judgeOf, type Result } from "./RehearsalReport.ts"
 
 /** A running node may replace a file between the listing and the read. */
@@ -151,25 +153,72 @@ const inDirectory = Effect.fnUntraced(function*(directory: string, game: AnyGame
   return [...own, ...judgeAll(yield* (yield* runners).inDirectory(directory, game, cluster), judge)]
 })
 
+/** Where the stored data is read. The players and the replays come as the lines of a backup. */
+interface Source extends TableRehearsal.Tables {
+  readonly place: string
+  readonly rooms: Effect.Effect<ReadonlyArray<Result>, { readonly _tag: string; readonly detail: string }>
+}
+
+const asRehearsalError = Effect.mapError((detail: string) => new RehearsalError({ detail }))
+
 const throughServer = Effect.fnUntraced(
   function*(server: Parameters<typeof Calling.connect>[0], game: AnyGame, judge: Judge) {
-    const ask = yield* Calling.connect(server)
-    const results: Array<Result> = []
-    for (let page = yield* ask("backup", { after: null });; page = yield* ask("backup", { after: page.next })) {
-      if (page.game !== game.name) return yield* Effect.fail(`The server runs ${page.game}, not ${game.name}.`)
-      for (const line of page.rooms) {
-        const saved = RoomFile.savedIn(game, line)
-        if (typeof saved === "string") {
-          return yield* Effect.fail(`The server has sent a room that cannot be read. ${saved}`)
-        }
-        results.push(judge(saved.state))
-      }
-      results.push(...page.unreadable.map(({ detail, id }) => failed(id, detail)))
-      if (page.next === null) return results
+    const source = yield* BackupPages.open(yield* Calling.connect(server), "rehearsal")
+    if (source.game !== game.name) return yield* Effect.fail(`The server runs ${source.game}, not ${game.name}.`)
+    const pagesOf = (store: StoreName): TableRehearsal.Pages =>
+      Stream.mapError(source.pages(store), (error) => typeof error === "string" ? error : error.detail)
+    const judgeLine = (line: string): Effect.Effect<Result, string> => {
+      const saved = RoomFile.savedIn(game, line)
+      return typeof saved === "string"
+        ? Effect.fail(`The server has sent a room that cannot be read. ${saved}`)
+        : Effect.succeed(judge(saved.state))
     }
+    const rooms = pagesOf("rooms").pipe(
+      Stream.mapConcatEffect(({ lines, unreadable }) =>
+        Effect.map(
+          Effect.forEach(lines, judgeLine),
+          (results) => [...results, ...unreadable.map(({ detail, id }) => failed(id, detail))]
+        )
+      ),
+      Stream.runCollect,
+      Effect.map(Chunk.toReadonlyArray),
+      asRehearsalError
+    )
+    return { place: "The server", rooms, players: pagesOf("players"), replays: pagesOf("replays") } satisfies Source
   },
-  Effect.mapError((detail) => new RehearsalError({ detail }))
+  asRehearsalError
 )
+
+/** What one store adds to the report. */
+interface Finding {
+  readonly result: unknown
+  readonly text: string
+  readonly tried: number
+  readonly failures: number
+}
+
+/** Null if the game has no rules for the store. */
+const rehearsals: ByStore<
+  (game: AnyGame, source: Source) => Effect.Effect<Finding, Effect.Effect.Error<Source["rooms"]>> | null
+> = {
+  players: (game, { players }) =>
+    game.remembers === undefined ? null : Effect.map(
+      asRehearsalError(TableRehearsal.rehearsePlayers(game, players)),
+      (result) => ({ ...result, result, tried: result.count, text: TableRehearsal.describePlayers(result) })
+    ),
+  replays: (game, { replays }) =>
+    game.replays === undefined ? null : Effect.map(
+      asRehearsalError(TableRehearsal.rehearseReplays(game, replays)),
+      (result) => ({ ...result, result, tried: result.count, text: TableRehearsal.describeReplays(result) })
+    ),
+  rooms: (game, { rooms }) =>
+    Effect.map(rooms, (result) => ({
+      result,
+      text: describe(game, result),
+      tried: result.length,
+      failures: result.filter(({ outcome }) => outcome === "failed").length
+    }))
+}
 
 export const command = Command.make("rehearse", options, (given) =>
   Effect.gen(function*() {
@@ -182,30 +231,35 @@ export const command = Command.make("rehearse", options, (given) =>
     const game = yield* gameOf(given.game)
     const judge = judgeOf(game, yield* Clock.currentTimeMillis)
     const directory = Option.getOrNull(given.dataDir) ?? (yield* (yield* runners).defaultDirectory)
-    const { place, rooms } = Option.isSome(given.url)
-      ? { place: "The server", rooms: yield* throughServer(given, game, judge) }
+    const source: Source = Option.isSome(given.url)
+      ? yield* throughServer(given, game, judge)
       : database === null
-      ? { place: directory, rooms: yield* inDirectory(expandHome(directory), game, cluster, judge) }
-      : { place: "The database", rooms: judgeAll(yield* (yield* runners).inDatabase(database, game, cluster), judge) }
-    const players = game.remembers === undefined ? undefined : yield* Effect.mapError(
-      rehearsePlayers(
-        game,
-        cluster,
-        Option.isSome(given.url) ? { server: given } : database === null ? { directory } : { database }
-      ),
-      (detail) => new RehearsalError({ detail })
-    )
-    if (rooms.length === 0 && !players?.count) {
+      ? {
+        place: directory,
+        rooms: inDirectory(expandHome(directory), game, cluster, judge),
+        ...TableRehearsal.inDirectory(expandHome(directory), game, cluster)
+      }
+      : {
+        place: "The database",
+        rooms: Effect.map((yield* runners).inDatabase(database, game, cluster), (rooms) => judgeAll(rooms, judge)),
+        ...TableRehearsal.inDatabase(database, game, cluster)
+      }
+    const findings = new Map<StoreName, Finding>()
+    for (const store of storeNames.toReversed()) {
+      const rehearsal = rehearsals[store](game, source)
+      if (rehearsal !== null) findings.set(store, yield* rehearsal)
+    }
+    const all = [...findings.values()]
+    if (all.every(({ tried }) => tried === 0)) {
       return yield* new RehearsalError({
-        detail: `${place} holds no room that version ${game.version} of ${game.name} would continue. `
+        detail: `${source.place} holds no room that version ${game.version} of ${game.name} would continue. `
           + "Check the game's migrations, and give the server's --data-dir or --storage, and its --cluster."
       })
     }
-    const isSound = () => rooms.every(({ outcome }) => outcome !== "failed") && !players?.failures
-    yield* Figures.printReport(given, () => describe(game, rooms) + describePlayers(players), isSound)({
-      rooms,
-      ...players && { players }
-    })
-  }).pipe(Effect.provide(RuleTimeouts.layer), Effect.catchAll(ExitCode.complain))).pipe(
+    const isSound = () => all.every(({ failures }) => failures === 0)
+    yield* Figures.printReport(given, () => all.map(({ text }) => text).join(""), isSound)(
+      Object.fromEntries(Array.from(findings, ([store, { result }]) => [store, result]))
+    )
+  }).pipe(Effect.scoped, Effect.provide(RuleTimeouts.layer), Effect.catchAll(ExitCode.complain))).pipe(
     Command.withDescription("Tries new rules on the stored rooms without writing, and lists those that would fail.")
   )

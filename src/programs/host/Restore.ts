@@ -1,11 +1,11 @@
-/** `hostless restore`: puts the rooms of a backup into running servers that have none. */
+/** `hostless restore`: puts the contents of a backup into running servers that have no rooms. */
 import { Args, Command } from "@effect/cli"
 import { Chunk, Console, Effect, Option, Sink, Stream } from "effect"
-import type { Restored } from "../../protocol/Operation.ts"
+import { Restored } from "../../protocol/Operation.ts"
+import { type ByStore, isEntry, type StoreName, storeNames } from "../../protocol/Stores.ts"
 import * as BackupFile from "./backend/BackupFile.ts"
-import { complain, connect, flag, target } from "./backend/Calling.ts"
+import { complain, connect, type Connection, flag, target } from "./backend/Calling.ts"
 import * as Progress from "./backend/Progress.ts"
-import { restorePlayers } from "./backend/StoredPlayers.ts"
 
 const options = {
   file: Args.withDescription(Args.text({ name: "file" }), "a file from \"hostless backup\""),
@@ -14,76 +14,119 @@ const options = {
   token: target.token
 }
 
-const roomsPerPage = 256
-const pageLength = 2 * 2 ** 20
+const linesPerPage = 256
+/** A page has at least one line, however long. Rooms go to their owners one by one, and other pages in one message. */
+const pageBytes: ByStore<number> = { players: 256 * 1024, replays: 512 * 1024, rooms: 2 * 2 ** 20 }
 const namedMax = 10
 
-const page = Sink.foldWeighted({
-  initial: Chunk.empty<string>(),
-  maxCost: pageLength,
-  cost: (_, line: string) => Math.max(line.length, pageLength / roomsPerPage),
-  body: (lines, line: string) => Chunk.append(lines, line)
-})
+const pagesOf = ({ lines }: BackupFile.Backup, store: StoreName): Stream.Stream<ReadonlyArray<string>, string> =>
+  lines(store).pipe(
+    Stream.transduce(Sink.foldWeighted({
+      initial: Chunk.empty<string>(),
+      maxCost: pageBytes[store],
+      cost: (_, line: string) => Math.max(Buffer.byteLength(line), pageBytes[store] / linesPerPage),
+      body: (page, line: string) => Chunk.append(page, line)
+    })),
+    Stream.filter(Chunk.isNonEmpty),
+    Stream.map(Chunk.toReadonlyArray)
+  )
 
-const restore = Effect.fnUntraced(
-  function*({ continues, file, ...given }: Command.Command.ParseConfig<typeof options>) {
-    const { game, lines, players, rooms, version } = yield* BackupFile.read(file)
-    const ask = yield* connect(given)
-    const pages = lines.pipe(Stream.transduce(page), Stream.map(Chunk.toReadonlyArray))
-    const sample = Option.getOrElse(yield* Stream.runHead(pages), () => [])
-    yield* Effect.mapError(
-      ask("check-restore", { game, version, rooms, sample, continues }),
-      (problem) => `${problem} Nothing was changed.`
-    )
-    const show = yield* Progress.make
-    const results = new Map<Restored, Array<string>>()
-    let done = 0
-    const send = Effect.fnUntraced(function*(some: ReadonlyArray<string>) {
-      for (const { id, result } of (yield* ask("restore", { rooms: some })).rooms) {
-        if (!results.has(result)) results.set(result, [])
-        results.get(result)!.push(id)
-      }
-      done += some.length
-      if (done < rooms) yield* show(`Restored ${done.toLocaleString("en")} of ${Progress.count(rooms)}`)
-    })
-    yield* Effect.mapError(
-      // The players come first, because a room delivers its waiting results at once.
-      Effect.zipRight(restorePlayers(ask, players), Stream.runForEach(pages, send)),
-      (problem) => `${problem} The restore is incomplete. To finish it, run the command again with --continue.`
-    )
-    return (result: Restored): ReadonlyArray<string> => results.get(result) ?? []
-  },
-  Effect.scoped
-)
+/** How many entries have had one result, and the first few of them. */
+interface Tally {
+  count: number
+  readonly ids: Array<string>
+}
 
-const named = (ids: ReadonlyArray<string>): string =>
-  ids.slice(0, namedMax).join(", ") + (ids.length > namedMax ? ` and ${ids.length - namedMax} more` : "")
+type Results = (result: Restored) => Tally
 
-const problems = {
+const restoreStore = Effect.fnUntraced(function*(ask: Connection, backup: BackupFile.Backup, store: StoreName) {
+  const show = yield* Progress.make
+  const tallies = new Map(Restored.literals.map((result): [Restored, Tally] => [result, { count: 0, ids: [] }]))
+  const results: Results = (result) => tallies.get(result)!
+  const total = backup.counts[store]
+  let done = 0
+  const send = Effect.fnUntraced(function*(lines: ReadonlyArray<string>) {
+    const { others, restored } = yield* ask("restore", { store, lines })
+    results("restored").count += restored
+    for (const { id, result } of others) if (results(result).count++ < namedMax) results(result).ids.push(id)
+    done += lines.filter((line) => isEntry(store, line)).length
+    if (done > 0 && done < total) {
+      yield* show(`Restored ${done.toLocaleString("en")} of ${Progress.count(total, store)}`)
+    }
+  })
+  if (total > 0) yield* Stream.runForEach(pagesOf(backup, store), send)
+  return results
+}, Effect.scoped)
+
+const named = ({ count, ids }: Tally): string =>
+  ids.join(", ") + (count > ids.length ? ` and ${count - ids.length} more` : "")
+
+const roomProblems = {
   closed: "Restored but closed, until you deploy rules that can continue them",
   taken: "Not restored, because other matches have their names",
   ended: "Not restored, because they have ended or been deleted on these servers"
 } as const
 
-export const command = Command.make("restore", options, (given) =>
-  Effect.gen(function*() {
-    const roomsThat = yield* restore(given)
-    const restored = roomsThat("restored").length + roomsThat("closed").length
-    const present = roomsThat("present").length
-    yield* Console.log(`Restored ${Progress.count(restored)} from ${given.file}.`)
+const reports: ByStore<(results: Results, file: string) => Effect.Effect<void>> = {
+  players: Effect.fnUntraced(function*(results) {
+    const restored = results("restored").count + results("present").count
+    if (restored > 0) yield* Console.log(`Restored the data of ${Progress.count(restored, "players")}.`)
+    const { count, ids } = results("taken")
+    if (count === 0) return
+    const some = `${Progress.count(count, "players")}, such as ${ids.map((id) => JSON.stringify(id)).join(", ")}`
+    yield* complain(`Not restored, because they already have other data on these servers: ${some}.`)
+  }),
+  replays: Effect.fnUntraced(function*(results) {
+    const { count } = results("restored")
+    if (count > 0) yield* Console.log(`Restored ${Progress.count(count, "replays")}.`)
+    const unkept = results("unkept").count
+    if (unkept === 0) return
+    yield* complain(
+      `Not restored: ${Progress.count(unkept, "replays")}. They need servers with a storage, and a game with replays.`
+    )
+  }),
+  rooms: Effect.fnUntraced(function*(results, file) {
+    yield* Console.log(`Restored ${Progress.count(results("restored").count + results("closed").count)} from ${file}.`)
+    const present = results("present").count
     if (present > 0) yield* Console.log(`The servers already had ${Progress.count(present)} of this backup.`)
-    const setAside = roomsThat("set-aside")
-    if (setAside.length > 0) {
-      yield* Console.log(
-        `Left in the backup, because the game has no migration that connects their versions with its own: ${
-          named(setAside)
-        }.`
+    const setAside = results("set-aside")
+    if (setAside.count > 0) {
+      const reason = "the game has no migration that connects their versions with its own"
+      yield* Console.log(`Left in the backup, because ${reason}: ${named(setAside)}.`)
+    }
+    for (const [result, problem] of Object.entries(roomProblems)) {
+      const tally = results(result as Restored)
+      if (tally.count > 0) yield* complain(`${problem}: ${named(tally)}.`)
+    }
+  })
+}
+
+const restore = Effect.fnUntraced(
+  function*({ continues, file, ...given }: Command.Command.ParseConfig<typeof options>) {
+    const backup = yield* BackupFile.read(file)
+    const { counts: { players, rooms }, game, signIns = [], version } = backup
+    const ask = yield* connect(given)
+    const sample = Option.getOrElse(yield* Stream.runHead(pagesOf(backup, "rooms")), () => [])
+    const { lacks } = yield* Effect.mapError(
+      ask("restore-begin", { game, version, rooms, players, signIns, sample, continues }),
+      (problem) => `${problem} Nothing was changed.`
+    )
+    for (const store of storeNames) {
+      const results = yield* Effect.mapError(
+        restoreStore(ask, backup, store),
+        (problem) => `${problem} The restore is incomplete. To finish it, run the command again with --continue.`
       )
+      yield* reports[store](results, file)
     }
-    for (const [result, problem] of Object.entries(problems)) {
-      const ids = roomsThat(result as Restored)
-      if (ids.length > 0) yield* complain(`${problem}: ${named(ids)}.`)
-    }
-  }).pipe(Effect.catchAll(complain))).pipe(
-    Command.withDescription("Puts the rooms of a backup into running servers that have none.")
-  )
+    if (lacks.length === 0) return
+    yield* Console.log(
+      `The backup's servers had ${lacks.join(" and ")}, which these lack. ` +
+        "Restart them with your server file before players can reach them."
+    )
+  },
+  Effect.scoped
+)
+
+export const command = Command.make("restore", options, (given) => Effect.catchAll(restore(given), complain)).pipe(
+  Command.withDescription("Puts the contents of a backup into running servers that have no rooms.")
+)

@@ -53,6 +53,7 @@ const onStorage = Effect.fnUntraced(
       share: false,
       stopDelayMs: 0,
       newGame: Option.getOrUndefined(given.newGame),
+      without: Option.getOrUndefined(given.without),
       journalSync: sync === "100ms" || sync === "off" ? 100 : sync
     } as const
     const gateway = { ...node, timeouts, clientPort: Option.getOrUndefined(given.clientPort) }

@@ -78,7 +78,8 @@ const usesOf = ({ join, journalSync, transport, wire }: Asked): Readonly<Record<
   share: "any",
   storage: "any",
   trustProxy: "any",
-  undoVersion: "any"
+  undoVersion: "any",
+  without: "any"
 })
 
 const variables: Partial<Record<keyof Asked, string>> = {

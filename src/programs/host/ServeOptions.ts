@@ -45,6 +45,7 @@ export const options = {
     "where the rooms are saved: postgres://… for any number of servers, or raft for the embedded storage of one (or GAME_STORAGE; default: the embedded storage for your own game; a peer cluster for a built-in or committed game, or with an option such as --election, --peer or --transport)"
   ),
   newGame: ClusterOptions.newGame,
+  without: ClusterOptions.without,
   advertise: ClusterOptions.advertise,
   controlPort: OptionChecks.optional(
     OptionChecks.integer("control-port", 0, NodeOptions.portMax),

@@ -100,6 +100,8 @@ export interface AttachOptions<G extends AnyGame = AnyGame> {
   readonly journalSync?: "100ms" | "actions" | "ack" | undefined
   /** The game's name, to confirm once that it may start on a storage that holds only other games' unfinished rooms, as `--new-game`. */
   readonly newGame?: string | undefined
+  /** Confirms once that `hooks` no longer has these members, which the storage has been served with, as `--without` does. */
+  readonly without?: ReadonlyArray<"guests" | "onAuth"> | undefined
   /** Undoes the update to this newer version of the game, as `--undo-version`. */
   readonly undoVersion?: number | undefined
   /**

@@ -5,6 +5,7 @@ import type { AttachOptions, LogEntry } from "./AttachOptions.ts"
 
 const terms: ReadonlyArray<readonly [ofCommand: string, ofAttach: string]> = [
   ["Add --server with a file that has onEffect", "Add onEffect to the option hooks"],
+  ["Give it the server file again, with --server", "Give it the option hooks again"],
   ["The server file has", "The option hooks has"]
 ]
 
@@ -14,6 +15,7 @@ const flags = /--(advertise|cluster|data-dir|ip|journal-sync|origin|per-address|
 export const inOwnTerms = (message: string): string =>
   terms.reduce((text, [ofCommand, ofAttach]) => text.replace(ofCommand, ofAttach), message)
     .replace(/--new-game ([a-z0-9-]+)/, "the option newGame: \"$1\"")
+    .replace(/--without ([\w,]+)/, (_, names: string) => `the option without: ${JSON.stringify(names.split(","))}`)
     .replace(flags, (_, flag: string) => `"${flag.replace(/-./, (pair) => pair[1]!.toUpperCase())}"`)
 
 export const errorOf = (failure: Cause.Cause<unknown>): Error => {

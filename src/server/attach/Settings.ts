@@ -14,6 +14,7 @@ import * as StorageAddress from "../../layers/node/StorageAddress.ts"
 import { Name } from "../../protocol/Ids.ts"
 import * as Invitation from "../../protocol/Invitation.ts"
 import { shardedRoomsMax } from "../../protocol/Limits.ts"
+import { SignIns } from "../../protocol/Stores.ts"
 import { defineServer, type ServerHooks } from "../../services/backend/ServerHooks.ts"
 import { usual } from "../../services/clients/AddressLimits.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
@@ -78,6 +79,7 @@ const checks: Readonly<Record<keyof AttachOptions, Check>> = {
   screensMax: integer(1, 65_536),
   journalSync: ["\"100ms\", \"actions\" or \"ack\"", Schema.is(Schema.Literal("100ms", "actions", "ack"))],
   newGame: ["the game's name", textThat(Boolean)],
+  without: ["a list of \"guests\", \"onAuth\" or both", Schema.is(SignIns)],
   undoVersion: ["a version of the game", Number.isSafeInteger],
   stopDelayMs: integer(0, 600_000),
   log: ["a function", Predicate.isFunction]

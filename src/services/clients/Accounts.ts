@@ -33,6 +33,8 @@ export interface SignedIn<Data = unknown> {
 export interface AccountsService {
   /** Runs for each connection, each room and each renewed token. It is interrupted after 10 s. */
   readonly authenticate: (request: AuthRequest) => Effect.Effect<SignedIn, AuthError>
+  /** Set if `authenticate` refuses everybody, because the server has guests and no `onAuth`. */
+  readonly admitsOnlyGuests?: boolean
 }
 
 /** Null, the default, admits every client that has the key, as a player of its own. */

@@ -1,12 +1,16 @@
 /** What a server remembers about players: guests, saved data, ratings and leaderboards. See docs/players.md. */
-import { Context, type Effect } from "effect"
+import { Context, Effect } from "effect"
 import type { Source } from "../../core/network/admission/Source.ts"
 import type { Account } from "../../protocol/Account.ts"
+import type { BackupPage } from "../../protocol/BackupCalls.ts"
 import type { RoomSnapshot } from "../../protocol/Event.ts"
 import type { Leaderboard } from "../../protocol/Leaderboard.ts"
 import type { MatchResult } from "../../protocol/Outbox.ts"
 import type { LoadedRecords, PlayerRecord, Stakes } from "../../protocol/Players.ts"
+import type { PageRequest, RestoredPage } from "../../protocol/StorageCalls.ts"
+import type { SignIn } from "../../protocol/Stores.ts"
 import type { LeaderboardOptions, PlayerData } from "../backend/PlayersClient.ts"
+import { Accounts } from "./Accounts.ts"
 import type { RoomsError } from "./RoomsError.ts"
 
 type Call<A> = Effect.Effect<A, RoomsError>
@@ -32,12 +36,9 @@ export interface PlayersService {
   /** The guests who have signed in to this account. `erase` deletes them with it. */
   readonly guestsOf: (account: string) => Call<ReadonlyArray<string>>
   readonly erase: (account: string) => Call<void>
-  /** One page of a backup, with a line for each player. */
-  readonly backUp: (
-    after: string | null
-  ) => Call<{ readonly lines: ReadonlyArray<string>; readonly next: string | null }>
-  /** Returns the accounts that were not restored, because they have other data here. */
-  readonly restore: (lines: ReadonlyArray<string>) => Call<ReadonlyArray<string>>
+  /** For the peers of a dev server, which have no storage to take a snapshot of. */
+  readonly backUp: (request: PageRequest) => Call<BackupPage>
+  readonly restore: (lines: ReadonlyArray<string>) => Call<RestoredPage>
 }
 
 /** Null, the default, on a node that has no accounts or no storage, or whose game and server file need neither. */
@@ -60,3 +61,9 @@ export interface GuestOptions {
 export class Guests extends Context.Reference<Guests>()("hostless/Guests", {
   defaultValue: (): GuestOptions | null => null
 }) {}
+
+/** The ways to sign in that this node has. */
+export const ownSignIns: Effect.Effect<ReadonlyArray<SignIn>> = Effect.zipWith(Guests, Accounts, (guests, accounts) => [
+  ...guests === null ? [] : ["guests" as const],
+  ...accounts === null || accounts.admitsOnlyGuests === true ? [] : ["onAuth" as const]
+])

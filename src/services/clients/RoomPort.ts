@@ -11,6 +11,7 @@ import type { Listing, RoomStatus } from "../../protocol/Listing.ts"
 import type { Operation, OutcomeOf } from "../../protocol/Operation.ts"
 import type { ChangeAnswer, RoomChange } from "../../protocol/RoomChange.ts"
 import type { FailureQuery, SavedFailure } from "../../protocol/SavedFailure.ts"
+import type { StorageAnswerOf, StorageRequest } from "../../protocol/StorageCalls.ts"
 import type { RoomsError } from "./RoomsError.ts"
 
 export interface PortQuery extends Omit<ArchiveQuery, "status"> {
@@ -41,6 +42,10 @@ export interface Purged {
   readonly existed: boolean
 }
 
+export type AskStorage = <R extends StorageRequest>(
+  request: R
+) => Effect.Effect<StorageAnswerOf<R["_tag"]>, RoomsError>
+
 export interface RoomPortService {
   /**
    * Has the room's host decide the change, waking the room if necessary. Returns once the outcome is safe. `resume` also
@@ -64,6 +69,8 @@ export interface RoomPortService {
   readonly failures: (query: FailureQuery) => Effect.Effect<ReadonlyArray<SavedFailure>, RoomsError>
   /** Carries out a step of an operator's command. A node finds only the discarded histories on its own disk. */
   readonly operate: <O extends Operation>(operation: O) => Effect.Effect<OutcomeOf<O["_tag"]>, RoomsError>
+  /** Reaches the storage as a whole, whatever this node's server file has. Null on peers, which have none. */
+  readonly storage: AskStorage | null
   /** What `purge` achieves in this storage. */
   readonly erasure: {
     /** The longest time from the end of `purge` until the bytes have left every running node. */

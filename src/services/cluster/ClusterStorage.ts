@@ -1,5 +1,5 @@
 /** The shared storage that holds a cluster's runner registry and room journals. Ticks never wait for it. */
-import { Context, type Effect, Schema, type Stream } from "effect"
+import { Context, type Effect, type Scope, type Stream } from "effect"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { Listing } from "../../protocol/Listing.ts"
 import type {
@@ -15,16 +15,10 @@ import type {
   SearchPage,
   Transfer
 } from "../../protocol/Registry.ts"
-import { DetailedError } from "../node/DetailedError.ts"
+import type { PlayerDatabaseService } from "../storage/PlayerDatabase.ts"
+import { ClusterStorageError } from "./ClusterStorageError.ts"
 
-/**
- * A storage operation failed.
- * - `away`: the storage is not responding, or cannot do this at present. The operation may still take effect.
- * - `refused`: the storage will keep refusing until the problem in `detail` is fixed.
- */
-export class ClusterStorageError
-  extends DetailedError<ClusterStorageError>()("ClusterStorageError", { reason: Schema.Literal("away", "refused") })
-{}
+export { ClusterStorageError }
 
 /** What a storage needs for games with migrations, deadlines or a lifetime. */
 export interface StoredRooms {
@@ -45,6 +39,39 @@ export interface StoredRooms {
   readonly purge: (purge: Purge) => Effect.Effect<boolean, ClusterStorageError>
   /** When a dump of the storage was last restored, or 0. It is known after the first `commit`. */
   readonly restoredAtMs: () => number
+}
+
+/** One group's rows of a name, or the reason why they cannot be read. */
+export interface SnapshotJournal {
+  readonly group: string
+  readonly room: RoomId
+  readonly rows: ReadonlyArray<JournalRow> | string
+}
+
+export interface PlayerReader extends Pick<PlayerDatabaseService, "read"> {
+  /** Tables that an earlier release has created lack `hostless_refused` until a server uses them. */
+  readonly hasRefusedKeys: boolean
+}
+
+/** The rooms and the players as they were at one moment. */
+export interface StorageSnapshot {
+  /** The journals of the next names, in all groups and in the storage's own order of names. Empty after the last. */
+  readonly journals: (after: string) => Effect.Effect<ReadonlyArray<SnapshotJournal>, ClusterStorageError>
+  /** Null if the storage has no tables for players. */
+  readonly players: PlayerReader | null
+}
+
+/** A storage's players, for commands that must work whether or not this server has accounts. */
+export interface StoredPlayers {
+  /** Whether the players' tables exist. */
+  readonly exist: Effect.Effect<boolean, ClusterStorageError>
+  /** Creates the tables if they are missing. */
+  readonly open: Effect.Effect<PlayerDatabaseService, ClusterStorageError, Scope.Scope>
+  /**
+   * Refuses every server's writes for this long, which may be `Infinity`. 0 admits them again. A write that is not refused is
+   * stored before this returns.
+   */
+  readonly fence: (forMs: number) => Effect.Effect<void, ClusterStorageError>
 }
 
 /** The public keys of the processes that use a storage, in hex and newest first. It keeps only the newest `keysMax`. */
@@ -72,6 +99,10 @@ export interface StoredGames<Room> {
   readonly names: Effect.Effect<ReadonlyArray<string>, ClusterStorageError>
   /** Reads no further than it is asked to, and disturbs no server of that game. */
   readonly rooms: (game: string) => Stream.Stream<Room, ClusterStorageError>
+  /** Whether the game has a player with saved data or a rating. */
+  readonly hasPlayers: (game: string) => Effect.Effect<boolean, ClusterStorageError>
+  /** Whether the game has a replay that has not expired. */
+  readonly hasReplays: (game: string) => Effect.Effect<boolean, ClusterStorageError>
   /** Whether `share` has named the game. */
   readonly isShared: (game: string) => Effect.Effect<boolean, ClusterStorageError>
   /** Records that these games are meant to be here together with others. */
@@ -108,6 +139,10 @@ export interface ClusterStorageService {
    */
   readonly probe: Effect.Effect<void, ClusterStorageError> | null
   readonly rooms: StoredRooms
+  /** Null in a simulated storage, which has no players. */
+  readonly players: StoredPlayers | null
+  /** Holds up no write. Close it soon, because the storage keeps all that has been replaced or deleted since. */
+  readonly snapshot: Effect.Effect<StorageSnapshot, ClusterStorageError, Scope.Scope>
   /** Null if the storage has no say in who may link. */
   readonly keys: StoredKeys | null
 }

@@ -1,7 +1,7 @@
 /** Runs the SQL for the players' tables, which is the same in SQLite and PostgreSQL. The tables are created at the first use. */
 import { Context, type Effect } from "effect"
 import type { SqlRows, Statement } from "../../core/storage/Sql.ts"
-import type { ClusterStorageError } from "../cluster/ClusterStorage.ts"
+import type { ClusterStorageError } from "../cluster/ClusterStorageError.ts"
 
 /** The most values that one transaction may have. */
 export const valuesMax = 1_200

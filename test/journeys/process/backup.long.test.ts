@@ -46,14 +46,15 @@ test.skipIf(!hasPostgres)(
     do await moveAll(`during ${moves++}`)
     while (await Promise.race([backup.then(() => false), sleep(500).then(() => true)]))
     assert.include((await backup).stdout, `Saved ${counted}`)
-    assert.match((await backup).stderr, /Saved [\d,]+ rooms so far/)
     const all = rooms[0]!.view as ReadonlyArray<string>
     for (const room of rooms) room.close()
     await source.kill()
 
     const target = await setup("PostgreSQL", { env: smallHeap })
     await target.start()
-    assert.include((await command("restore", file, "--url", target.url)).stdout, `Restored ${counted}`)
+    const restore = await command("restore", file, "--url", target.url)
+    assert.include(restore.stdout, `Restored ${counted}`)
+    assert.match(restore.stderr, /Restored [\d,]+ of [\d,]+ rooms/)
     let count = 0
     for (let after: string | null | undefined; after !== null;) {
       const page = await target.backend.list({ limit: 1_000, ...after && { after } })

@@ -49,7 +49,7 @@ test.skipIf(!hasPostgres)("each start revokes them, or refuses with SQL that hel
 })
 
 const startPlayers = (url: string): Promise<string | null> =>
-  PlayerDatabasePostgres.make(url).pipe(
+  PlayerDatabasePostgres.make(url, "game/test").pipe(
     Effect.match({ onSuccess: () => null, onFailure: ({ detail }) => detail }),
     Effect.scoped,
     Effect.runPromise

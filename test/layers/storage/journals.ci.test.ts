@@ -8,6 +8,7 @@ import * as ClusterStoragePostgres from "../../../src/layers/storage/postgres/Cl
 import * as PostgresReader from "../../../src/layers/storage/postgres/PostgresReader.ts"
 import * as ClusterStorageSqlite from "../../../src/layers/storage/sqlite/ClusterStorageSqlite.ts"
 import { type Epoch, RoomId, Seq } from "../../../src/protocol/Ids.ts"
+import { snapshotPage } from "../../../src/protocol/JournalLimits.ts"
 import { duePerPage, type JournalRow, movedEpoch } from "../../../src/protocol/Registry.ts"
 import type {
   ClusterStorage,
@@ -103,6 +104,36 @@ const contract = (start: () => Promise<ClusterStorageService>): void => {
     const second = await run(storage.rooms.due({ group, untilMs: 7, after: first.at(-1)! }))
     assert.deepEqual([first.length, [...first, ...second].map(({ room }) => room)], [duePerPage, names])
     assert.isEmpty(await run(storage.rooms.due({ group, untilMs: 6, after: null })))
+  })
+
+  it("a snapshot has every name once, with all its groups, whatever is written meanwhile", async () => {
+    const storage = await start()
+    const epoch = await takeOver(storage)
+    const later = await takeOver(storage, heir)
+    const names = Array.from(
+      { length: 2 * snapshotPage.names + 5 },
+      (_, at) => `${["r", "象", "😀", "ｚ"][at % 4]}${at}`
+    )
+    const bytesOf = (at: number) => at % 100 === 0 ? randomBytes(300 * 1024) : `room ${at}`
+    await run(storage.append(group, names.map((room, at) => rowOf(room, epoch, 1, true, bytesOf(at)))))
+    await run(storage.append(group, names.map((room) => rowOf(room, epoch, 2, false))))
+    await run(storage.append(heir, names.slice(100).map((room) => rowOf(room, later, 3, true))))
+    const pages = await run(Effect.scoped(Effect.gen(function*() {
+      const snapshot = yield* storage.snapshot
+      const found = []
+      for (let after = ""; found.at(-1)?.length !== 0; after = found.at(-1)!.at(-1)?.room ?? "") {
+        yield* storage.append(group, [...names, "new"].map((room) => rowOf(room, epoch, 4 + found.length, true)))
+        found.push(yield* snapshot.journals(after))
+      }
+      return found
+    })))
+    const described = pages.flat().map((one) => `${one.group} ${one.room} ${one.rows.map(({ seq }) => seq)}`)
+    assert.sameMembers(described, [
+      ...names.map((room) => `${group} ${room} 1,2`),
+      ...names.slice(100).map((room) => `${heir} ${room} 3`)
+    ])
+    const namesOfPages = pages.flatMap((page) => [...new Set(page.map(({ room }) => room))])
+    assert.lengthOf(namesOfPages, names.length)
   })
 
   it("moves a room once, from the row that was read, and keeps late writes out of a purged one", async () => {

@@ -94,7 +94,10 @@ export class Processes {
 
   /** Makes a call of `hostless backup` or `restore` through the node. */
   readonly operate: NonNullable<Servers["operate"]> = async (node, name, request) => {
-    const routes = Effect.provide(BackupRoutes.make, this.running.get(node)!.services! as Context.Context<CurrentGame>)
+    const routes = Effect.provide(
+      BackupRoutes.make,
+      this.running.get(node)!.services! as Context.Context<CurrentGame | NodeStatus>
+    )
     const call = Effect.flatMap(routes, (all) => all[`POST /api/backend/${name}`]!(request))
     const result = await this.run(node, Effect.either(call))
     if (result?._tag === "Right") return result.right as never

@@ -1,33 +1,16 @@
 /** A backup is taken from one installation and restored into another, to which the players return with their browsers. */
 import { assert, it } from "vitest"
 import type { Room } from "../../../src/browser/client/index.ts"
+import * as RoomFile from "../../../src/layers/http/rooms/RoomFile.ts"
 import type { Definition } from "../../setup/definition.ts"
 import type { Running } from "../harness/Running.ts"
 import type { View } from "../ledger/game.ts"
 import type { Way } from "../modes.ts"
 import { story } from "../ways.ts"
+import { backUp, beginBackup, beginRestore as check, operate, restore } from "./backing.ts"
 import { asServers, gameOf, movesIn, play } from "./stage.ts"
 
 const lasting = { lifetime: { roomMs: 200_000 } }
-const operate: (running: Running) => Running["servers"]["operate"] = (running) => running.servers.operate
-const last = (running: Running): string => running.nodes.at(-1)!
-
-const backUp = async (running: Running): Promise<ReadonlyArray<string>> => {
-  const page = await operate(running)(last(running), "backup", { after: null })
-  assert.deepEqual([page.unreadable, page.next], [[], null])
-  return page.rooms
-}
-
-const check = (running: Running, sample: ReadonlyArray<string>, changes: object = {}): Promise<string> => {
-  const request = { game: "ledger", version: 1, rooms: sample.length, sample, continues: false }
-  return operate(running)(last(running), "check-restore", { ...request, ...changes })
-    .then(() => "fits", ({ reason }) => reason)
-}
-
-const restore = async (running: Running, rooms: ReadonlyArray<string>) =>
-  Object.fromEntries(
-    (await operate(running)(last(running), "restore", { rooms })).rooms.map((one) => [one.id, one.result])
-  )
 
 /** A browser that a player takes from one installation to the next. */
 const browser = () => {
@@ -114,9 +97,9 @@ it.each(["Raft", "runners"] as const)(
   "with --stop, no move follows the backup (%s)",
   (way) =>
     story(way, gameOf(way), { onEffect: () => {} }, async (running, world) => {
-      const ada = await running.join("Ada")
+      const ada = await running.join("Ada", { room: "table" })
       const stop = async (id: number, step: "begin" | "keep" | "finish" | "cancel") =>
-        (await operate(running)(last(running), "stop", { id, step })).isStopped
+        (await operate(running)("stop", { id, step })).isStopped
       const waits = async (move: Promise<unknown>, ms: number) =>
         await Promise.race([move, world.sleep(ms).then(() => "waiting")]) === "waiting"
 
@@ -133,6 +116,8 @@ it.each(["Raft", "runners"] as const)(
       await stop(3, "begin")
       assert.isTrue(await stop(3, "finish"))
       const never = ada.moves.play!({ move: "too late" }).catch(() => "failed")
+      const deletion = running.backend().delete("table").then(() => "deleted", ({ message }) => message)
+      assert.match(await deletion, /stopped by "hostless backup --stop"/)
       await running.stop(await running.host())
       assert.isTrue(await waits(never, 150_000))
     }, { release: asServers })
@@ -155,3 +140,56 @@ it.each(["servers", "runners"] as const)("a restore never replaces another match
     assert.deepEqual((await play(running, "Bo", "table")).moves, ["other"])
   }, { seed: 2 })
 })
+
+const movesOf = (running: Running, line: string): ReadonlyArray<string> =>
+  JSON.stringify((RoomFile.savedIn(running.release.game, line)).state.game).match(/move \d/g) ?? []
+
+it("a backup is one moment, whatever is played or deleted while it is read", () =>
+  story("runners", gameOf("runners"), null, async (running) => {
+    await play(running, "Ada", "first", "move 1")
+    await play(running, "Bo", "second", "move 2")
+    const { end, rooms } = await beginBackup(running)
+    await play(running, "Ada", "first", "move 3")
+    await running.backend().delete("second")
+    await play(running, "Cy", "third", "move 4")
+    assert.deepEqual([...new Set((await rooms()).flatMap((line) => movesOf(running, line)))], ["move 1", "move 2"])
+    await end()
+    assert.match(await rooms().then(() => "read", String), /closed the snapshot/)
+  }))
+
+it("a snapshot closes by itself if its command has gone", () =>
+  story("runners", gameOf("runners"), null, async (running, world) => {
+    const { rooms } = await beginBackup(running)
+    await world.sleep(50_000)
+    await rooms()
+    await world.sleep(61_000)
+    assert.match(await rooms().then(() => "read", String), /a minute without a request/)
+  }, { nodes: ["A", "gateway 1"] }))
+
+it.each(["servers", "Raft", "runners"] as const)(
+  "backups share an origin until the disks are lost (%s)",
+  (way) =>
+    story(way, gameOf(way), null, async (running) => {
+      const originsNow = async () => {
+        const { end, origins } = await beginBackup(running)
+        await end()
+        return origins
+      }
+      await play(running, "Ada", "table", "move 1")
+      const first = await originsNow()
+      const { nodes } = running
+      running.cutPower(...nodes)
+      await running.start(...nodes)
+      await running.settle()
+      assert.isNotEmpty((await originsNow()).filter((one) => first.includes(one)))
+
+      // The runners' database outlives their disks, but a restore renews its id.
+      if (way === "runners") assert.equal(await check(running, [], { continues: true }), "fits")
+      else {
+        running.wipe(...nodes)
+        await running.start(...nodes)
+        await running.settle()
+      }
+      assert.isEmpty((await originsNow()).filter((one) => first.includes(one)))
+    }, { release: asServers })
+)

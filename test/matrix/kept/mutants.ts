@@ -32,7 +32,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "backing up a storage's matches of other versions",
-    edits: [edit("layers/cluster/runner/OperatorCommands.ts", "rooms.push(...more)", "")],
+    edits: [edit("layers/cluster/stores/RoomPages.ts", "purpose !== \"rehearsal\"", "false")],
     scenario: { way: "runners", title: "a backup holds the matches of an earlier version" },
     caughtBy: /^saved/
   }

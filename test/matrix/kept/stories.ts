@@ -11,6 +11,7 @@ import type { Running } from "../harness/Running.ts"
 import { JsonClient, secret } from "../jsonClient.ts"
 import { modes, type Way } from "../modes.ts"
 import { story } from "../ways.ts"
+import { backUp, restore as restoreLines } from "./backing.ts"
 import { asServers, gameOf, play, replaceAll } from "./stage.ts"
 
 const dice = (changes: Definition): AnyGame =>
@@ -25,20 +26,6 @@ const dice = (changes: Definition): AnyGame =>
     },
     ...changes
   } as Definition as never)
-
-const operate = (running: Running): Running["servers"]["operate"] => running.servers.operate
-const entrance = (running: Running): string => running.nodes.at(-1)!
-
-/** The rooms that `hostless backup` saves. */
-const backUp = async (running: Running): Promise<ReadonlyArray<string>> => {
-  const pages = [await operate(running)(entrance(running), "backup", { after: null })]
-  const all = [...pages, await operate(running)(entrance(running), "backup-set-aside", { after: null })]
-  for (let after = all.at(-1)!.next; after !== null; after = all.at(-1)!.next) {
-    all.push(await operate(running)(entrance(running), "backup-set-aside", { after }))
-  }
-  assert.deepEqual(all.flatMap(({ unreadable }) => unreadable), [])
-  return all.flatMap(({ rooms }) => rooms)
-}
 
 const stateOf = async (running: Running, room: string) => {
   const line = (await backUp(running)).find((one) => JSON.parse(one).id === room)!
@@ -79,8 +66,8 @@ const holdsOldMatches = (rules: Definition, restMs: number) => async (way: Way) 
   let rooms: ReadonlyArray<string> = []
   const afresh = gameOf(way, { ...rules, version: 2, migrations: {}, startsAfreshAt: 2 })
   const restore = async (running: Running) => {
-    const answer = await operate(running)(entrance(running), "restore", { rooms })
-    return ["table", "other"].map((room) => answer.rooms.find(({ id }) => id === room)?.result)
+    const results = await restoreLines(running, rooms)
+    return [results["table"], results["other"]]
   }
   const options = { release: asServers, nodes: modes[way].engine === "runners" ? ["A", "gateway 1"] : ["A"] }
   await story(way, gameOf(way, rules), { onEffect: () => {} }, async (running, world) => {

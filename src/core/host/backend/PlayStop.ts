@@ -4,6 +4,9 @@ import type { Stop } from "../../../protocol/Operation.ts"
 /** Play resumes by itself if the command has been silent for this long. */
 const leaseMs = 120_000
 
+/** Why a write is refused. */
+export const playStopped = "Play has been stopped by \"hostless backup --stop\"."
+
 export class PlayStop {
   private id: number | null = null
   private untilMs = -Infinity
@@ -13,6 +16,11 @@ export class PlayStop {
 
   get isOn(): boolean {
     return this.isFinal || (this.id !== null && this.nowMs() < this.untilMs)
+  }
+
+  /** How much longer play stays stopped, unless the command asks for more. */
+  get leftMs(): number {
+    return this.isFinal ? Infinity : this.isOn ? this.untilMs - this.nowMs() : 0
   }
 
   /** Returns whether play has been stopped ever since this command's `begin`. */

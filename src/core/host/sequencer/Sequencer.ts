@@ -18,6 +18,7 @@ import { indexOfSeat } from "../../room/Seats.ts"
 import { mayIdle } from "../../room/Stepless.ts"
 import * as Changes from "../backend/Changes.ts"
 import { answering, busy, type Plan, rejected, type Vacancy } from "../backend/Plan.ts"
+import { playStopped } from "../backend/PlayStop.ts"
 import type { RuleRunner } from "../faults/RuleRunner.ts"
 import type { LiveRoom } from "../LiveRoom.ts"
 import { Absences, type AbsenceTimes, type AttendedRules } from "./Absences.ts"
@@ -60,7 +61,7 @@ const stranded = rejected("suspended", "The room's state does not fit these rule
 
 const paused = rejected("conflict", "The room is paused in the inspector.")
 
-const stopped = rejected("busy", "Play has been stopped by \"hostless backup --stop\".")
+const stopped = rejected("busy", playStopped)
 
 const guards = new WeakMap<SequencedGame, (input: unknown) => boolean>()
 

@@ -9,10 +9,10 @@ import { succeeded } from "./Transfers.ts"
 
 type Confirmed = Effect.Effect<void, PlacementError>
 
-const until = (shards: Shards, room: HostedRoom, holds: () => boolean): Confirmed =>
+const observe = (shards: Shards, isOver: () => boolean, holds: () => boolean): Confirmed =>
   Effect.async((resume) => {
     const look = (): void => {
-      if (!holds() && shards.rooms.get(room.state.room) === room) return
+      if (!isOver()) return
       shards.observers.delete(look)
       resume(holds() ? Effect.void : Effect.fail(away))
     }
@@ -21,6 +21,9 @@ const until = (shards: Shards, room: HostedRoom, holds: () => boolean): Confirme
     look()
     return Effect.sync(() => shards.observers.delete(look))
   })
+
+const until = (shards: Shards, room: HostedRoom, holds: () => boolean): Confirmed =>
+  observe(shards, () => holds() || shards.rooms.get(room.state.room) !== room, holds)
 
 /** Until the standby holds the present state. */
 export const shown = (shards: Shards, room: HostedRoom): Confirmed => {
@@ -34,6 +37,20 @@ export const stored = (shards: Shards, room: HostedRoom): Confirmed => {
   room.storeNow()
   return Effect.zipRight(shown(shards, room), until(shards, room, () => room.journal.kept >= seq))
 }
+
+/** Until the storage has the present state of every room here. */
+export const allStored = (shards: Shards): Confirmed =>
+  Effect.suspend(() => {
+    const wanted = shards.awake().map((room) => ({ room, seq: room.state.seq }))
+    const isStored = ({ room, seq }: typeof wanted[number]): boolean => room.journal.kept >= seq
+    const behind = wanted.filter((one) => !isStored(one))
+    for (const { room } of behind) room.storeNow()
+    return observe(
+      shards,
+      () => behind.every((one) => isStored(one) || shards.rooms.get(one.room.id) !== one.room),
+      () => behind.every(isStored) && shards.unstored.size === 0
+    )
+  })
 
 /** An answer without a new event passes no fence, so a deposed owner would give it from an outdated state. */
 export const stillOwned = (shards: Shards, storing: Storing, { shard }: HostedRoom): Confirmed =>

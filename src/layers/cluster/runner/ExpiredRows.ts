@@ -30,7 +30,9 @@ import { answered, type Transfers } from "./Transfers.ts"
 
 const roomsAtOnce = 3
 export const readCopy = bodyReader(ExpiredCopy)
-export const nameOf = (room: RoomId): RoomId => reservedName(`ld-${digest(room).slice(0, 28)}`)
+/** The name of every copy begins with this. */
+export const prefix: RoomId = reservedName("ld-")
+export const nameOf = (room: RoomId): RoomId => prefix + digest(room).slice(0, 28) as RoomId
 
 /** The row that follows `last`. Without a copy, it deletes the one before. */
 export const rowOf = (shard: OwnedShard, room: RoomId, copy: ExpiredCopy | null, last?: JournalRow): JournalRow => ({

@@ -3,34 +3,29 @@ import { Effect } from "effect"
 import { describeDiscarded, isUnused } from "../../../core/replication/updates/Namesakes.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import { restoring, resultOf } from "../../../games/Restore.ts"
-import { encodeBody } from "../../../protocol/Frame.ts"
 import type { RoomId } from "../../../protocol/Ids.ts"
-import type { Operation, Outcome, Restored, StoredRoom } from "../../../protocol/Operation.ts"
-import { idOfRoom } from "../../../protocol/Unlisted.ts"
+import type { Operation, Outcome, Restored } from "../../../protocol/Operation.ts"
 import type { PlacementError } from "../../../services/cluster/RoomPlacement.ts"
 import type { ArchiveError } from "../../../services/storage/RoomArchive.ts"
 import { upgradeRoom } from "../../../upgrade/Room.ts"
-import { stopHere } from "../../host/faults/Stopping.ts"
 import { freshSecret } from "../../host/ticking/Seeds.ts"
 import { shardOf, versionOf } from "../Ring.ts"
 import { away } from "../RoomEntity.ts"
-import { type ArchiveRows, pageWithinMs } from "./ArchiveRows.ts"
-import { isLive, read } from "./Namesakes.ts"
-import { isReserved, lastRecord, reservedName } from "./RoomJournal.ts"
+import type { ArchiveRows } from "./ArchiveRows.ts"
+import { isLive } from "./Namesakes.ts"
+import { lastRecord, reservedName } from "./RoomJournal.ts"
 import * as RulesChange from "./RulesChange.ts"
 import type { RunnerContext } from "./RunnerContext.ts"
 import type { Shards } from "./Shards.ts"
 import type { Storing } from "./Storing.ts"
 import { answered, type Transfers } from "./Transfers.ts"
+import * as UndoneRows from "./UndoneRows.ts"
 
 type Answered<A> = Effect.fn.Return<A, PlacementError | ArchiveError>
 
 /** See `UndoneRows`. Some collations sort other names into the range. */
-const discardedRows = { prefix: reservedName("un-"), after: reservedName("um"), before: reservedName("uo") }
+const discardedRows = { prefix: UndoneRows.prefix, after: reservedName("um"), before: reservedName("uo") }
 const rowsPerPage = 50
-const namesPerPage = 500
-/** A page must fit into one message. */
-const pageBytes = 2 ** 20
 
 export const make = (
   context: RunnerContext,
@@ -95,54 +90,21 @@ export const make = (
     return { _tag: "history", state: null }
   })
 
-  /** The matches of a name other than the one that the archive lists. */
-  const unlisted = Effect.fnUntraced(function*(room: RoomId, groups: ReadonlyArray<string>) {
-    const found: Array<StoredRoom> = []
-    for (const from of groups) {
-      const one = read(context, from, yield* answered(storing.journal(from, room)))
-      if (one === undefined || !isLive(one) || (one.state !== null && isUnused(one.state))) continue
-      if ((yield* archive.find(room))?.group === from) continue
-      const isWhole = one.state !== null && (one.problem === null || !one.isLegacy)
-      const detail = `Its match of version ${versionOf(from)} cannot be read: ${one.problem}.`
-      found.push(isWhole ? one.state : { id: idOfRoom(room), detail })
+  return Effect.fnUntraced(
+    function*(operation: Exclude<Operation, { readonly _tag: "replays" | "set-aside" | "stop" }>): Answered<Outcome> {
+      switch (operation._tag) {
+        case "space":
+          return { _tag: "space", rooms: null }
+        case "restore":
+          return {
+            _tag: "restore",
+            result: yield* shards.roomLocks.hold(operation.state.room, restore(operation.state))
+          }
+        case "discarded":
+          return yield* discarded(operation.after)
+        case "history":
+          return yield* history(operation.key)
+      }
     }
-    return found
-  })
-
-  const setAside = Effect.fnUntraced(function*(start: RoomId | null): Answered<Outcome> {
-    const groups = yield* archive.allGroups
-    const rooms: Array<StoredRoom> = []
-    if (groups.every((one) => one === group)) return { _tag: "set-aside", rooms, next: null }
-    const { found, next } = yield* archive.search({ groups, after: start, limit: namesPerPage })
-    const untilMs = context.nowMs() + pageWithinMs
-    let after = start
-    let bytes = 0
-    for (const room of new Set(found.map((one) => one.room))) {
-      const holders = found.flatMap((one) => one.room === room ? one.group : [])
-      const more = isReserved(room) || holders.every((one) => one === group) ? [] : yield* unlisted(room, holders)
-      bytes += more.reduce((sum, one) => sum + encodeBody(one, "msgpack").length, 0)
-      if (bytes > pageBytes && rooms.length > 0) return { _tag: "set-aside", rooms, next: after }
-      rooms.push(...more)
-      after = room
-      if (context.nowMs() > untilMs) return { _tag: "set-aside", rooms, next: after }
-    }
-    return { _tag: "set-aside", rooms, next }
-  })
-
-  return Effect.fnUntraced(function*(operation: Exclude<Operation, { readonly _tag: "replays" }>): Answered<Outcome> {
-    switch (operation._tag) {
-      case "stop":
-        return { _tag: "stop", isStopped: yield* stopHere(context.ruleRunner, operation) }
-      case "space":
-        return { _tag: "space", rooms: null }
-      case "restore":
-        return { _tag: "restore", result: yield* shards.roomLocks.hold(operation.state.room, restore(operation.state)) }
-      case "discarded":
-        return yield* discarded(operation.after)
-      case "history":
-        return yield* history(operation.key)
-      case "set-aside":
-        return yield* setAside(operation.after as RoomId | null)
-    }
-  })
+  )
 }

@@ -1,5 +1,6 @@
 /** A runner's answers to the calls of `cluster/RoomPortCalls`. */
 import { Effect } from "effect"
+import { playStopped } from "../../../core/host/backend/PlayStop.ts"
 import { originOf } from "../../../core/host/RulesId.ts"
 import { phaseOf } from "../../../core/room/Phase.ts"
 import { matches } from "../../../core/storage/sleep/Listings.ts"
@@ -8,6 +9,7 @@ import type { ReplayRequest } from "../../../protocol/MatchReplay.ts"
 import type { ListedRoom, Member } from "../../../protocol/Registry.ts"
 import type { PortCall, RoomAnswer, RoomAnswerOf } from "../../../protocol/RoomCalls.ts"
 import type { PortQuery } from "../../../services/clients/RoomPort.ts"
+import type { RoomsError } from "../../../services/clients/RoomsError.ts"
 import type { PlacementError } from "../../../services/cluster/RoomPlacement.ts"
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import { ArchiveError } from "../../../services/storage/RoomArchive.ts"
@@ -16,6 +18,7 @@ import { KnownRegistry } from "../KnownRegistry.ts"
 import { groupOfRules, shardOf, versionOf } from "../Ring.ts"
 import * as RoomCalling from "../RoomCalling.ts"
 import { away } from "../RoomEntity.ts"
+import * as StorageAnswers from "../stores/StorageAnswers.ts"
 import { type ArchiveRows, pageWithinMs } from "./ArchiveRows.ts"
 import * as BackendChanges from "./BackendChanges.ts"
 import * as Confirmations from "./Confirmations.ts"
@@ -78,13 +81,23 @@ const makeRoomPages = Effect.fnUntraced(
   }
 )
 
-type Answered = Effect.fn.Return<RoomAnswer, PlacementError | ArchiveError>
+type Answered = Effect.fn.Return<RoomAnswer, PlacementError | ArchiveError | RoomsError>
 
 const failed = (reason: RoomAnswerOf<"failed">["reason"], detail: string): RoomAnswer => ({
   _tag: "failed",
   reason,
   detail
 })
+
+/** Whether the call deletes or restores something. The sequencer refuses every other change while play is stopped. */
+const bypassesLog = (call: PortCall): boolean => {
+  if (call._tag === "purge") return !call.isDryRun
+  if (call._tag === "storage") return ["renew", "restore", "erase"].includes(call.request._tag)
+  if (call._tag !== "operate") return false
+  if (call.operation._tag !== "replays") return call.operation._tag === "restore"
+  const { request } = call.operation
+  return request._tag === "delete" || (request._tag === "erase" && !request.isDryRun)
+}
 
 export const make = Effect.fnUntraced(
   function*(
@@ -100,6 +113,7 @@ export const make = Effect.fnUntraced(
     const operate = OperatorCommands.make(context, shards, storing, parts)
     const pages = yield* makeRoomPages(context, shards, archive)
 
+    const storage = yield* StorageAnswers.make(context, shards, versions)
     const answerAboutReplays = yield* ReplayAnswers.make
 
     const replays = (request: ReplayRequest): Effect.Effect<RoomAnswer> =>
@@ -156,10 +170,12 @@ export const make = Effect.fnUntraced(
       post.activity.stir()
       if (call._tag === "operate") {
         const { operation } = call
-        return operation._tag === "replays"
-          ? yield* replays(operation.request)
-          : { _tag: "operate", outcome: yield* operate(operation) }
+        if (operation._tag === "replays") return yield* replays(operation.request)
+        if (operation._tag === "set-aside") return failed("unsupported", "A storage's snapshot has these matches.")
+        const outcome = operation._tag === "stop" ? yield* storage.stop(operation) : yield* operate(operation)
+        return { _tag: "operate", outcome }
       }
+      if (call._tag === "storage") return { _tag: "storage", answer: yield* storage.answer(call.request) }
       if (call._tag === "list") return { _tag: "list", ...yield* pages.list(call.query) }
       if (call._tag === "mentions") return { _tag: "mentions", ...yield* archive.mentions(call.account, call.after) }
       return yield* purge(call)
@@ -170,13 +186,16 @@ export const make = Effect.fnUntraced(
 
     return (call: PortCall): Effect.Effect<RoomAnswer> =>
       Effect.suspend(() => {
+        if (ruleRunner.stop.isOn && bypassesLog(call)) return Effect.succeed(failed("unavailable", playStopped))
         const writes = call._tag === "change" || call._tag === "purge"
         const failure = storing.problems().read !== null || (writes && !storing.mayAppend()) ? storageFailure() : null
         return failure !== null ?
           Effect.succeed(failure) :
           Effect.catchAll(answer(call), ({ detail, reason }) =>
             Effect.succeed(
-              reason === "unreadable" ? failed(reason, detail) : storageFailure() ?? failed("unavailable", detail)
+              reason === "unreadable" || reason === "invalid" || reason === "conflict"
+                ? failed(reason, detail)
+                : storageFailure() ?? failed("unavailable", detail)
             ))
       })
   }

@@ -89,7 +89,7 @@ const makeGatewayGuard = Effect.fnUntraced(function*(post: Post.Post) {
 const isRoom = Schema.is(RoomId)
 
 /** A runner's handlers for the `Room` entity. @effect/cluster runs one call per room at a time. */
-const entityLayer = ({ group }: RunnerContext, shards: Shards, wake: Wake) =>
+const entityLayer = ({ group, ruleRunner }: RunnerContext, shards: Shards, wake: Wake) =>
   RoomEntity.toLayer(Effect.gen(function*() {
     const known = yield* KnownRegistry
     const capacity = yield* Capacity
@@ -113,6 +113,7 @@ const entityLayer = ({ group }: RunnerContext, shards: Shards, wake: Wake) =>
       isRoom(room) ? Effect.zipRight(wake(room, options, purpose), status) : away
 
     const close = Effect.suspend(() => {
+      if (ruleRunner.stop.isOn) return away
       const hosted = shards.rooms.get(room)
       if (hosted?.state.ended === false) shards.order(hosted, [{ _tag: "ended", why: "closed" }])
       return status
@@ -407,7 +408,8 @@ export const layer = (options: Options = {}) =>
     const { counters, game, group, measure, membership, nowMs, waitsForJournal } = context
     const shards = new Shards(context)
     const storing = yield* Storing.make(membership, nowMs, measure)
-    shards.isStorageDown = () => (storesActions || waitsForJournal) && storing.trouble() !== null
+    shards.storesMoves = storesActions || waitsForJournal
+    shards.isStorageDown = () => shards.storesMoves && storing.trouble() !== null
     const placing = yield* Placing.make(context, shards, storing)
     context.post.activity.busyWhile(() => shards.rooms.size > 0 || !placing.isReady() || storing.trouble() !== null)
     yield* listen(context, shards, placing, storing)

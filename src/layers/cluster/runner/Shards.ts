@@ -60,6 +60,8 @@ export class Shards {
   /** Called after each flush, when a room may have been shown, stored or lost. */
   readonly observers = new Set<() => void>()
   readonly uptime = new Uptime()
+  /** Whether every move is stored before it is acknowledged. */
+  storesMoves = false
   /** Whether moves wait for a storage that is failing. */
   isStorageDown: () => boolean = () => false
   /** Once set, no more events are ordered. */

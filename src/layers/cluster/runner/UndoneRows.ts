@@ -25,10 +25,13 @@ import type { Versions } from "./Versions.ts"
 
 const done: RoomAnswer = { _tag: "done" }
 
+/** The name of every copy begins with this. */
+export const prefix: RoomId = reservedName("un-")
+
 /** The names of a room's copies begin with `after`, and sort before `before` in every collation. */
 export const rangeOf = (room: RoomId): { readonly after: RoomId; readonly before: RoomId } => {
-  const stem = `un-${digest(room).slice(0, 19)}`
-  return { after: reservedName(`${stem}k`), before: reservedName(`${stem}m`) }
+  const stem = prefix + digest(room).slice(0, 19)
+  return { after: `${stem}k` as RoomId, before: `${stem}m` as RoomId }
 }
 
 const nameOf = ({ reign, room, seed }: RoomState): RoomId =>

@@ -127,6 +127,7 @@ export const layer = <G extends AnyGame>(
         Context.add(
           Accounts,
           onAuth === undefined ? null : {
+            admitsOnlyGuests: rest.onAuth === undefined,
             authenticate: ({ room, ...request }) =>
               Effect.tap(
                 call(

@@ -1,16 +1,14 @@
 /** Converts between a player's row and its meaning under the game's rules. The functions throw if a rule fails. */
-import { Effect, Schema } from "effect"
+import { Effect } from "effect"
 import { describe } from "../../../core/data/text/Thrown.ts"
 import { attempt, Failed } from "../../../core/host/faults/TimeLimit.ts"
 import { boardsOf, hasProgress, type Progress, scoresOf } from "../../../core/host/players/Settling.ts"
 import type { PlayerRules } from "../../../core/room/Rules.ts"
 import { ratingOf, savedOf } from "../../../core/room/SavedData.ts"
-import { Count } from "../../../protocol/Ids.ts"
 import { fromJson, toJson } from "../../../protocol/PlainData.ts"
-import { PlayerId } from "../../../protocol/Players.ts"
 import type { PlayerData } from "../../../services/backend/PlayersClient.ts"
 import { RoomsError } from "../../../services/clients/RoomsError.ts"
-import type { Change, PlayerRow, WholePlayer } from "../../storage/players/PlayerTables.ts"
+import type { Change, PlayerRow } from "../../storage/players/PlayerTables.ts"
 
 /** The rules of a game that only has guests. */
 export const noRules: PlayerRules = {
@@ -59,31 +57,6 @@ export const changeOf = (rules: PlayerRules, row: PlayerRow, progress: Progress,
     key
   }
 }
-
-const text = Schema.String.pipe(Schema.filter((one) => !one.includes("\0")))
-
-const Line = Schema.Struct({
-  hostlessPlayer: Schema.Literal(1),
-  player: PlayerId,
-  digest: PlayerId,
-  account: text,
-  name: text,
-  saved: Schema.NullOr(text),
-  format: Count,
-  mu: Schema.NullOr(Schema.JsonNumber),
-  sigma: Schema.NullOr(Schema.JsonNumber),
-  boards: text,
-  successor: Schema.NullOr(PlayerId),
-  guest: Schema.NullOr(text),
-  unusedSinceMs: Schema.NullOr(Schema.JsonNumber),
-  revision: text,
-  keys: Schema.Array(PlayerId)
-})
-
-export const lineOf = ({ scores: _, ...player }: WholePlayer): string =>
-  JSON.stringify({ hostlessPlayer: 1, ...player })
-
-export const rowIn: (line: string) => Omit<WholePlayer, "scores"> = Schema.decodeSync(Schema.parseJson(Line))
 
 /** Why these rules could not use the player's data, or null. */
 export const problemOf = (rules: PlayerRules, row: PlayerRow): string | null => {

@@ -13,6 +13,7 @@ import type { AnyGame } from "../../../games/Game.ts"
 import type { SeatId } from "../../../protocol/Ids.ts"
 import type { MatchResult } from "../../../protocol/Outbox.ts"
 import { leaderboardPageMax, type PlayerRecord, type Stakes } from "../../../protocol/Players.ts"
+import type { PageRequest } from "../../../protocol/StorageCalls.ts"
 import type { LeaderboardOptions } from "../../../services/backend/PlayersClient.ts"
 import type { GuestOptions, PlayersService } from "../../../services/clients/Players.ts"
 import { RoomsError } from "../../../services/clients/RoomsError.ts"
@@ -25,14 +26,14 @@ import {
   type PlayerRow,
   type PlayerTables
 } from "../../storage/players/PlayerTables.ts"
-import { changeOf, dataOf, lineOf, noRules, problemOf, progressOf, rowIn, running } from "./PlayerRows.ts"
+import * as PlayerBackup from "./PlayerBackup.ts"
+import { changeOf, dataOf, noRules, progressOf, running } from "./PlayerRows.ts"
 
 type Attempt<A> = Effect.Effect<A, ClusterStorageError | RoomsError>
 
 /** Each conflict means that another write has succeeded, so this many occur only under a flood of them. */
 const attemptsMax = 64
 const guestsPerRead = 8
-const playersPerPage = 256
 
 const conflict = Symbol("conflict")
 
@@ -174,38 +175,6 @@ class Store {
       if (around === undefined) return yield* board.page(cursor, limit, player ?? null)
       return player === undefined ? { entries: [], next: null } : yield* board.around(player, limit)
     })
-  }
-
-  guestsOf(account: string): Attempt<ReadonlyArray<string>> {
-    return this.rowOf(account).pipe(
-      Effect.flatMap((row) => row === undefined ? Effect.succeed([]) : this.tables.bySuccessor(row.player)),
-      Effect.map((guests) => guests.map((guest) => guest.account))
-    )
-  }
-
-  erase(account: string): Attempt<void> {
-    return Effect.flatMap(this.rowOf(account), (row) => row === undefined ? Effect.void : this.tables.erase(row.player))
-  }
-
-  backUp(after: string | null) {
-    return Effect.map(this.tables.page(after ?? "", playersPerPage), (players) => (
-      { lines: players.map(lineOf), next: players.length < playersPerPage ? null : players.at(-1)!.digest }
-    ))
-  }
-
-  /** Data that these rules cannot read is restored as it is, and gets its entries once they can. */
-  restore(lines: ReadonlyArray<string>): Attempt<ReadonlyArray<string>> {
-    const { rules } = this
-    return Effect.forEach(lines, (line) =>
-      running("invalid", "A player of the backup cannot be read", () => {
-        const row = rowIn(line)
-        if (problemOf(rules, row) !== null) return { ...row, boards: "?", scores: [] }
-        const change = changeOf(rules, row, progressOf(row))
-        return { ...row, ...change.row, scores: change.scores }
-      })).pipe(
-        Effect.flatMap((players) => this.tables.restore(players)),
-        Effect.map((taken) => taken.map(({ account }) => account))
-      )
   }
 
   private settleSeat(result: MatchResult, stakes: Stakes, player: string, seat: SeatId) {
@@ -365,9 +334,11 @@ export const make = (tables: PlayerTables, game: AnyGame, guests: GuestOptions |
     read: served(store.read),
     update: served(store.update),
     leaderboard: served(store.leaderboard),
-    guestsOf: served(store.guestsOf),
-    erase: served(store.erase),
-    backUp: served(store.backUp),
-    restore: served(store.restore)
+    guestsOf: served((account: string) => tables.guestsOf(account)),
+    erase: served((account: string) => tables.erase(account)),
+    backUp: served((request: PageRequest) =>
+      PlayerBackup.page({ read: tables.database.read, hasRefusedKeys: true }, tables.cluster, request)
+    ),
+    restore: served((lines: ReadonlyArray<string>) => PlayerBackup.restore(tables, game, lines))
   }
 }

@@ -55,6 +55,10 @@ const findDiscarded = ({ context, deletions, stored }: Parts): Effect.Effect<Rea
 
 const sleepersPerPage = 256
 
+const countIn = Effect.fnUntraced(function*(disk: Disk | undefined, suffix: string) {
+  return disk === undefined ? 0 : (yield* disk.list).filter(({ name }) => name.endsWith(suffix)).length
+})
+
 /** The matches of unrelated versions on this node's disk. The first page has those in logs, and the others sleeping ones. */
 const findSetAside = Effect.fnUntraced(function*({ context, deletions, stored }: Parts, after: string | null) {
   const { game, journal, rules } = context
@@ -65,10 +69,13 @@ const findSetAside = Effect.fnUntraced(function*({ context, deletions, stored }:
     : yield* StoredFiles.inLogs(game, disk, ({ id, kind }) => kind === "aside" && Owner.tagsOf(owner).includes(id))
   const isSetAside = (one: StoredRoom): boolean =>
     "detail" in one || !(one.ended || isUnused(one) || isRelated(rules, originOf(one)!) || deletions.set.has(one))
-  const page = (rooms: ReadonlyArray<StoredRoom>, next: string | null): Outcome => (
+  const page = (rooms: ReadonlyArray<StoredRoom>, next: string | null): OutcomeOf<"set-aside"> => (
     { _tag: "set-aside", rooms: rooms.filter(isSetAside), next }
   )
-  if (after === null || stored === null) return page(logged.rooms, stored === null ? null : "")
+  if (after === null || stored === null) {
+    const leftOut = { replays: yield* countIn(disk, ".room"), expired: yield* countIn(stored?.rest, ".expired") }
+    return { ...page(logged.rooms, stored === null ? null : ""), leftOut }
+  }
 
   const names = (yield* namesIn(stored.rest)).filter((name) => {
     const version = SleeperFile.parseName(name)?.version ?? game.version

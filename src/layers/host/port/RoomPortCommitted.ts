@@ -63,6 +63,7 @@ export const layer = Layer.scoped(
                 "Without --storage, the servers of a committed game can only be backed up, and not with --stop. " +
                 "Restore the backup into servers that have --storage."
             }),
+        storage: null,
         erasure: { goneWithinMs: 0, outOfReach: [] }
       }
     }

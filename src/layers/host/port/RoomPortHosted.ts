@@ -1,5 +1,6 @@
 /** `RoomPort` for a game that ticks, on nodes without runners. Every node passes its calls on to the host. */
 import { Cause, Context, Effect, Fiber, Layer } from "effect"
+import { playStopped } from "../../../core/host/backend/PlayStop.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
 import {
   type Failed,
@@ -90,6 +91,9 @@ const handlersOf = (
         ? Effect.fail(noHost)
         : Effect.flatMap(until(parts, hosting, isReady(parts, hosting), late), () => handle(hosting, request))
     })
+  /** The backup of a move would lack the change. */
+  const unlessStopped = <A>(effect: Effect.Effect<A, Failed>): Effect.Effect<A, Failed> =>
+    context.ruleRunner.stop.isOn ? Effect.fail(failed("unavailable", playStopped)) : effect
   const fence = (reign: ReignRef, from: PeerId): Effect.Effect<null, Failed> =>
     Effect.suspend(() =>
       from === reign.host && equals(election.now().reign, reign) ? Effect.succeed(null) : Effect.fail(hostChanged)
@@ -99,13 +103,18 @@ const handlersOf = (
     "change": asHost((hosting, request) => change(hosting, request.room, request.change)),
     "read": asHost((hosting, { room }) => read(hosting, room)),
     "list": asHost((hosting, { query }) => list(hosting, query)),
-    "purge": asHost((hosting, { room }) => roomDeletion.purge(hosting, room)),
-    "purge-history": asHost((hosting, { account, dryRun }) => roomDeletion.purgeHistory(hosting, account, dryRun)),
+    "purge": asHost((hosting, { room }) => unlessStopped(roomDeletion.purge(hosting, room))),
+    "purge-history": asHost((hosting, { account, dryRun }) => {
+      const purging = roomDeletion.purgeHistory(hosting, account, dryRun)
+      return dryRun ? purging : unlessStopped(purging)
+    }),
     "recent": asHost((_, { room }) => recent(room)),
     "failures": asHost((hosting, { query }) => failures(hosting, query)),
     "operate": asHost((hosting, { operation }) =>
       operation._tag === "replays"
         ? Effect.fail(failed("invalid", "Each node answers for its own replays."))
+        : operation._tag === "restore"
+        ? unlessStopped(OperatorCommands.asHost(parts, deletionExchange, hosting, operation))
         : OperatorCommands.asHost(parts, deletionExchange, hosting, operation)
     ),
     "own-stop": ({ stop }, reign, from) => Effect.zipRight(fence(reign, from), stopHere(context.ruleRunner, stop)),
@@ -223,6 +232,7 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
     failures: (query) => ask({ _tag: "failures", query }),
     operate: (operation) =>
       (operation._tag === "replays" ? replays(operation.request) : ask({ _tag: "operate", operation })) as never,
+    storage: null,
     erasure
   }).pipe(Context.add(BackendHooks, { deleted: deletions.set, start }))
 }))

@@ -16,6 +16,8 @@ export interface ReplayWriter {
   readonly recorderOf: (views: ViewCache, epoch: number) => ReplayRecorder
   /** Returns once the writes are stored, or after a moment if the database is slow. It does not wait behind a backlog. */
   readonly save: (writes: ReadonlyArray<ReplayWrite>) => Effect.Effect<void>
+  /** Waits for the backlog, unless the database is failing to store it. */
+  readonly flush: Effect.Effect<void>
 }
 
 const megabyte = 1024 * 1024
@@ -186,6 +188,7 @@ export const make = Effect.gen(function*() {
 
   const writer: ReplayWriter = {
     recorderOf: (views, epoch) => new ReplayRecorder(game as RecordedRules, views, epoch),
+    flush: Effect.suspend(() => isFailing ? Effect.void : isIdle.await),
     save: Effect.fnUntraced(function*(writes) {
       for (const write of writes) {
         // The replay then has a gap, but it still ends.

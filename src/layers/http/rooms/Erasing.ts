@@ -8,8 +8,10 @@ import { isWaitingRoom } from "../../../core/room/queue/Lineups.ts"
 import { accountsMax } from "../../../protocol/BackendRecord.ts"
 import type { RoomId } from "../../../protocol/Ids.ts"
 import { accountsOf, statusOf } from "../../../protocol/Listing.ts"
+import { type ByStore, storeNames } from "../../../protocol/Stores.ts"
 import { idOfRoom } from "../../../protocol/Unlisted.ts"
 import type { Erasure } from "../../../services/clients/BackendCalls.ts"
+import type { PlayersService } from "../../../services/clients/Players.ts"
 import type { PortEntry } from "../../../services/clients/RoomPort.ts"
 import { RoomsError } from "../../../services/clients/RoomsError.ts"
 import { audited } from "./Audit.ts"
@@ -91,13 +93,29 @@ const roomsOf = Effect.fnUntraced(function*(backend: Backend, account: string) {
   return examined.flatMap((found) => found === null ? [] : { account, found })
 })
 
-/** Deletes the histories, replays and failure reports that have the account, and returns their rooms. */
-const purgePast = Effect.fnUntraced(function*(backend: Backend, account: string, isDryRun: boolean) {
-  return [
-    ...yield* backend.port.purgeHistory(account, isDryRun),
-    ...yield* deleteReplays(backend, { _tag: "erase", account, isDryRun }),
-    ...(yield* backend.port.failures({ account, deletes: !isDryRun })).map(({ room }) => room)
-  ]
+/** A gateway with accounts has the players itself. Otherwise a runner reaches them, even without a server file. */
+const playersOf = ({ players, port: { storage } }: Backend): Pick<PlayersService, "erase" | "guestsOf"> | null =>
+  players ?? (storage && {
+    guestsOf: (account) => Effect.map(storage({ _tag: "guests", account }), ({ accounts }) => accounts),
+    erase: (account) => Effect.asVoid(storage({ _tag: "erase", account }))
+  })
+
+/** Deletes what a store has of the account once its live rooms are dealt with, and returns the rooms that this was about. */
+const erasures: ByStore<(backend: Backend, account: string, isDryRun: boolean) => Call<ReadonlyArray<RoomId>>> = {
+  players: (backend, account, isDryRun) =>
+    Effect.as(isDryRun ? Effect.void : playersOf(backend)?.erase(account) ?? Effect.void, []),
+  replays: (backend, account, isDryRun) => deleteReplays(backend, { _tag: "erase", account, isDryRun }),
+  rooms: Effect.fnUntraced(function*({ port }, account, isDryRun) {
+    const histories = yield* port.purgeHistory(account, isDryRun)
+    const failures = yield* port.failures({ account, deletes: !isDryRun })
+    return [...histories, ...failures.map(({ room }) => room)]
+  })
+}
+
+/** A running backup keeps the deleted bytes until it ends. */
+const goneAtMs = Effect.fnUntraced(function*({ port: { erasure, storage } }: Backend) {
+  const heldForMs = storage === null ? 0 : (yield* storage({ _tag: "held" })).forMs
+  return Math.ceil((yield* Clock.currentTimeMillis) + heldForMs + erasure.goneWithinMs)
 })
 
 export const erase = (
@@ -105,8 +123,8 @@ export const erase = (
   { account, dryRun = false, force = false }: RequestOf<"erase">
 ): Call<Erasure> =>
   Effect.gen(function*() {
-    const { players, port } = backend
-    const ids = [account, ...yield* players?.guestsOf(account) ?? Effect.succeed([])]
+    const { port } = backend
+    const ids = [account, ...yield* playersOf(backend)?.guestsOf(account) ?? Effect.succeed([])]
     const seats = (yield* Effect.forEach(ids, (id) => roomsOf(backend, id))).flat()
     const found = [...new Map(seats.map((one) => [one.found.room, one.found])).values()]
     const kept = seats.filter((one) => one.found.isKept)
@@ -117,14 +135,16 @@ export const erase = (
       const deleted = found.filter(({ isKept }) => !isKept)
       yield* Effect.forEach(deleted, ({ room }) => purge(backend, room), { concurrency, discard: true })
     }
-    const past = new Set((yield* Effect.forEach(ids, (id) => purgePast(backend, id, dryRun))).flat())
-    // This comes last, so that a call that has failed still finds the guests when it is repeated.
-    if (!dryRun) yield* players?.erase(account) ?? Effect.void
+    const past = new Set<RoomId>()
+    // The players come last, so that a call that has failed still finds the guests when it is repeated.
+    for (const store of storeNames.toReversed()) {
+      for (const id of ids) for (const room of yield* erasures[store](backend, id, dryRun)) past.add(room)
+    }
     for (const { room } of found) past.delete(room)
     const ended = Array.from(past, (room): Candidate => ({ room, status: "ended", needsForce: [] }))
     return {
       rooms: [...found, ...ended].map(({ room, ...rest }) => ({ id: idOfRoom(room), ...rest })),
-      goneAtMs: dryRun ? null : Math.ceil((yield* Clock.currentTimeMillis) + port.erasure.goneWithinMs),
+      goneAtMs: dryRun ? null : yield* goneAtMs(backend),
       outOfReach: [...port.erasure.outOfReach, ...alwaysOutOfReach, ...kept.length > 0 ? [inKeptRooms] : []]
     }
   }).pipe(dryRun ? identity : audited("erase", null, { account, force }))

@@ -31,6 +31,7 @@ export const make = (port: RoomPortService, stopped: Effect.Effect<void>): RoomP
       )
       return Effect.raceFirst(whenStopped, attempts)
     })
+  const { storage } = port
   return {
     change: (room, change) =>
       retried(() =>
@@ -46,6 +47,7 @@ export const make = (port: RoomPortService, stopped: Effect.Effect<void>): RoomP
     recent: (room) => retried(() => port.recent(room)),
     failures: (query) => retried(() => port.failures(query)),
     operate: (operation) => retried(() => port.operate(operation)),
+    storage: storage && ((request) => retried(() => storage(request))),
     get erasure() {
       return port.erasure
     }

@@ -1,12 +1,11 @@
 /** The file of an exported room. It is JSON, with the snapshot as MessagePack, which carries every number exactly. */
-import { sha256 } from "@noble/hashes/sha2.js"
 import { Effect, Either, Encoding, Option, Schema } from "effect"
+import { hash } from "node:crypto"
 import { withSecret } from "../../../core/room/context/Generators.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import { migrate, migratesFrom } from "../../../games/Migrate.ts"
 import { againstLimit, snapshotBytesMax } from "../../../games/StateProblems.ts"
-import { toBase64 } from "../../../protocol/Bytes.ts"
 import { RoomSnapshot } from "../../../protocol/Event.ts"
 import { encodeBody } from "../../../protocol/Frame.ts"
 import { Count, Name } from "../../../protocol/Ids.ts"
@@ -33,24 +32,23 @@ const RoomFile = Schema.Struct({
 
 const parse = Schema.decodeOption(Schema.parseJson(RoomFile))
 const readSnapshot = bodyReader(RoomSnapshot)
-const checksumOf = (bytes: Uint8Array): string => Encoding.encodeHex(sha256(bytes))
+const checksumOf = (bytes: Uint8Array): string => hash("sha256", bytes)
 
-const fileOf = (game: AnyGame, { state, version }: FoundRoom): typeof RoomFile.Type => {
-  const bytes = encodeBody(state, "msgpack")
-  return {
-    hostlessRoom: format,
-    game: game.name,
-    version,
-    id: idOfRoom(state.room),
-    sha256: checksumOf(bytes),
-    snapshot: toBase64(bytes)
-  }
-}
+const fileOf = (game: AnyGame, { state, version }: FoundRoom, bytes: Uint8Array): typeof RoomFile.Type => ({
+  hostlessRoom: format,
+  game: game.name,
+  version,
+  id: idOfRoom(state.room),
+  sha256: checksumOf(bytes),
+  snapshot: Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString("base64")
+})
 
-export const write = (game: AnyGame, found: FoundRoom): string => `${JSON.stringify(fileOf(game, found), null, 2)}\n`
+export const write = (game: AnyGame, found: FoundRoom): string =>
+  `${JSON.stringify(fileOf(game, found, encodeBody(found.state, "msgpack")), null, 2)}\n`
 
-/** The same in one line, as a backup holds it. */
-export const lineOf = (game: AnyGame, found: FoundRoom): string => JSON.stringify(fileOf(game, found))
+/** The same in one line, as a backup holds it. `bytes` is the encoded state, for a caller that has it. */
+export const lineOf = (game: AnyGame, found: FoundRoom, bytes = encodeBody(found.state, "msgpack")): string =>
+  JSON.stringify(fileOf(game, found, bytes))
 
 /** The state in the game's own version, or a sentence that says why there is none. */
 export const inVersionOf = (game: AnyGame, version: number, state: RoomState): RoomState | string => {

@@ -1,17 +1,20 @@
 /** The games in a data directory: in embedded storages, in the Raft storages that they replace, and in the files of a peer. */
-import { Effect, Stream } from "effect"
+import { Clock, Effect, type Scope, Stream } from "effect"
 import { existsSync } from "node:fs"
 import { readdir } from "node:fs/promises"
 import { basename, join } from "node:path"
 import type { RoomState } from "../../../core/room/Room.ts"
+import type { SqlRows } from "../../../core/storage/Sql.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import type { ClusterStorageError, StoredGames } from "../../../services/cluster/ClusterStorage.ts"
 import { expandHome } from "../../network/identity/UserPath.ts"
 import * as WholeFile from "../../network/identity/WholeFile.ts"
+import { findPlayer, findReplay } from "../../storage/GameTraces.ts"
 import * as ClusterStorageSqlite from "../../storage/sqlite/ClusterStorageSqlite.ts"
 import { copyOf } from "../../storage/sqlite/SqliteCopy.ts"
 import { fileIn } from "../../storage/sqlite/SqliteName.ts"
 import { refused } from "../../storage/StoredForms.ts"
+import * as EmbeddedCopies from "../EmbeddedCopies.ts"
 import { statesIn } from "./JournalStates.ts"
 import * as OtherGames from "./OtherGames.ts"
 import { peerFolders } from "./PeerFolders.ts"
@@ -29,6 +32,8 @@ export type Failure = { readonly detail: string }
 export interface Source {
   readonly game: string
   readonly rooms: Rooms<Failure>
+  /** The file, if this is an embedded storage. Only that has players and replays. */
+  readonly file?: string
 }
 
 /** Both parts of `GAME-CLUSTER` may have hyphens, so the hash decides. It cannot if the cluster's name has lost characters. */
@@ -46,7 +51,7 @@ const ofEmbedded = (options: Options, name: string): Source => {
   const path = join(dataDir, name)
   const opened = path === fileIn(dataDir, game.name, cluster) ? Effect.succeed(path) : copyOf(path)
   const journals = Stream.unwrapScoped(Effect.map(opened, (file) => ClusterStorageSqlite.scan({ file, thread })))
-  return { game: gameOfFile(name, options), rooms: statesIn(Stream.map(journals, ([, rows]) => rows)) }
+  return { game: gameOfFile(name, options), file: path, rooms: statesIn(Stream.map(journals, ([, rows]) => rows)) }
 }
 
 /** A voter's directory is named after its game and cluster. */
@@ -84,6 +89,17 @@ const make = Effect.fnUntraced(
       ...entries.flatMap((name) => ofVoter(options, name)),
       ...hasPeer ? yield* (yield* peerGames).sourcesIn(options) : []
     ]
+    /** A file that cannot be read may hold anything. */
+    const hasRows = (
+      game: string,
+      find: (file: string) => Effect.Effect<SqlRows, ClusterStorageError, Scope.Scope>
+    ): Effect.Effect<boolean> =>
+      Effect.exists(
+        sources.flatMap((source) => source.game === game ? source.file ?? [] : []),
+        (file) =>
+          Effect.scoped(Effect.match(find(file), { onSuccess: ({ length }) => length > 0, onFailure: () => true }))
+      )
+    const nowMs = yield* Clock.currentTimeMillis
     return {
       place: given.dataDir,
       names: Effect.succeed([...new Set(sources.map(({ game }) => game))]),
@@ -91,6 +107,24 @@ const make = Effect.fnUntraced(
         Stream.flatMap(
           Stream.fromIterable(sources.filter(({ game }) => game === name)),
           ({ rooms }) => Stream.orElseSucceed(rooms, () => null)
+        ),
+      hasPlayers: (game) =>
+        hasRows(
+          game,
+          (file) =>
+            Effect.flatMap(
+              EmbeddedCopies.players(file, given.thread),
+              (one) => one?.read(findPlayer(game)) ?? Effect.succeed([])
+            )
+        ),
+      hasReplays: (game) =>
+        hasRows(
+          game,
+          (file) =>
+            Effect.flatMap(
+              EmbeddedCopies.replays(file, given.thread),
+              (read) => read?.(findReplay(game, nowMs)) ?? Effect.succeed([])
+            )
         ),
       isShared: (game) => Effect.succeed(entries.includes(markOf(game))),
       share: (games) =>

@@ -1,6 +1,7 @@
 /**
- * A storage keeps each game's rooms under the game's name, so a renamed game would start empty, and its players would lose
- * their matches in silence. Games may also share a storage, and only the operator can tell the two cases apart.
+ * A storage keeps each game's data under the game's name, so a renamed game would start empty, and its players would lose
+ * their matches, saved data and replays in silence. Games may also share a storage, and only the operator can tell the two
+ * cases apart.
  */
 import { Effect, Option, Stream } from "effect"
 import { isUnused } from "../../../core/replication/updates/Namesakes.ts"
@@ -8,6 +9,7 @@ import { isFinished } from "../../../core/room/BackendRecord.ts"
 import { isEnvelope } from "../../../core/room/context/OwnState.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import type { Envelope } from "../../../protocol/RuleEnvelope.ts"
+import { type ByStore, storeNames } from "../../../protocol/Stores.ts"
 import type { ClusterStorageError, StoredGames } from "../../../services/cluster/ClusterStorage.ts"
 import { refused } from "../../storage/StoredForms.ts"
 
@@ -22,18 +24,34 @@ const isOver = (state: RoomState): boolean =>
 
 const isUnfinished = (state: Found): boolean => state === null || (isUsed(state) && !isOver(state))
 
-const refusal = (place: string, own: string, others: ReadonlyArray<string>): ClusterStorageError => {
-  const names = others.map((name) => `"${name}"`)
+type Holds = (stored: StoredGames<Found>, game: string) => Effect.Effect<boolean, ClusterStorageError>
+
+const hasRoomThat = (test: (state: Found) => boolean): Holds => (stored, game) =>
+  Effect.map(Stream.runHead(Stream.filter(stored.rooms(game), test)), Option.isSome)
+
+const hasPlayers: Holds = (stored, game) => stored.hasPlayers(game)
+const hasReplays: Holds = (stored, game) => stored.hasReplays(game)
+
+/** Whether a game `isUsed` at all, and whether it has something that its players `wouldMiss`. */
+const stores: ByStore<{ readonly noun: string; readonly isUsed: Holds; readonly wouldMiss: Holds }> = {
+  players: { noun: "players", isUsed: hasPlayers, wouldMiss: hasPlayers },
+  replays: { noun: "replays", isUsed: hasReplays, wouldMiss: hasReplays },
+  rooms: { noun: "unfinished rooms", isUsed: hasRoomThat(isUsed), wouldMiss: hasRoomThat(isUnfinished) }
+}
+
+const refusal = (place: string, own: string, others: ReadonlyMap<string, string>): ClusterStorageError => {
+  const names = Array.from(others.keys(), (name) => `"${name}"`)
+  const nouns = [...new Set(others.values())].join(" and ")
   return refused([
-    `${place} holds unfinished rooms of the game ${names.join(" and of ")}, and no rooms of this game, "${own}".`,
+    `${place} holds ${nouns} of the game ${names.join(" and of ")}, and no rooms of this game, "${own}".`,
     `If you have added, changed or removed the game's name, set name: ${
       names.join(" or ")
     } in its rules to continue them.`,
-    `If this is another game, start it once with --new-game ${own}. The other rooms stay as they are.`
+    `If this is another game, start it once with --new-game ${own}. The other games' data stays as it is.`
   ].join("\n  "))
 }
 
-/** Fails if the storage holds only other games' unfinished rooms, unless `newGame` is the game's name or has been before. */
+/** Fails if the storage holds only what other games' players would miss, unless `newGame` is the game's name or has been before. */
 export const check = Effect.fnUntraced(function*(
   stored: StoredGames<Found>,
   own: string,
@@ -43,9 +61,12 @@ export const check = Effect.fnUntraced(function*(
   if (others.length === 0 || (yield* stored.isShared(own))) return
   // The other games must not be refused later for this one's rooms.
   if (newGame === own) return yield* stored.share([own, ...others])
-  const has = (game: string, test: (state: Found) => boolean): Effect.Effect<boolean, ClusterStorageError> =>
-    Effect.map(Stream.runHead(Stream.filter(stored.rooms(game), test)), Option.isSome)
-  if (yield* has(own, isUsed)) return yield* stored.share([own])
-  const playing = yield* Effect.filter(others, (game) => has(game, isUnfinished))
-  if (playing.length > 0) return yield* refusal(stored.place, own, playing)
+  const all = storeNames.toReversed().map((name) => stores[name])
+  if (yield* Effect.exists(all, (store) => store.isUsed(stored, own))) return yield* stored.share([own])
+  const missed = new Map<string, string>()
+  for (const game of others) {
+    const found = yield* Effect.findFirst(all, (store) => store.wouldMiss(stored, game))
+    if (Option.isSome(found)) missed.set(game, found.value.noun)
+  }
+  if (missed.size > 0) return yield* refusal(stored.place, own, missed)
 })

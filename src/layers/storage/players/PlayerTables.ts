@@ -6,7 +6,7 @@ import { Effect } from "effect"
 import { digest } from "../../../core/room/SeatTokens.ts"
 import { joined, sql, type SqlRows, type Statement } from "../../../core/storage/Sql.ts"
 import type { ClusterStorageError } from "../../../services/cluster/ClusterStorage.ts"
-import { type PlayerDatabaseService, valuesMax } from "../../../services/storage/PlayerDatabase.ts"
+import type { PlayerDatabaseService } from "../../../services/storage/PlayerDatabase.ts"
 
 type Stored<A> = Effect.Effect<A, ClusterStorageError>
 
@@ -42,12 +42,6 @@ export interface Change {
   readonly key?: string | undefined
 }
 
-/** A player as a backup holds them. */
-export interface WholePlayer extends PlayerRow {
-  readonly scores: Scores
-  readonly keys: ReadonlyArray<string>
-}
-
 /** What became of a key. `refusal` is null if it has been applied. */
 export interface KeyOutcome {
   readonly refusal: string | null
@@ -55,7 +49,7 @@ export interface KeyOutcome {
 
 export const hashOf = (text: string): string => digest(text).slice(0, 32)
 
-const columns = sql`player, digest, account, name, saved, format, mu, sigma, boards, successor, guest,
+export const columns = sql`player, digest, account, name, saved, format, mu, sigma, boards, successor, guest,
   unused_since AS "unusedSinceMs", revision`
 
 const asRows = (rows: SqlRows): ReadonlyArray<PlayerRow> => rows as unknown as ReadonlyArray<PlayerRow>
@@ -72,7 +66,10 @@ export class PlayerTables {
   constructor(readonly database: PlayerDatabaseService, readonly cluster: string) {}
 
   byAccounts(accounts: ReadonlyArray<string>): Stored<ReadonlyArray<PlayerRow | undefined>> {
-    const digests = accounts.map(hashOf)
+    return this.byDigests(accounts.map(hashOf))
+  }
+
+  byDigests(digests: ReadonlyArray<string>): Stored<ReadonlyArray<PlayerRow | undefined>> {
     return Effect.map(
       this.select(sql`cluster = ${this.cluster} AND digest IN (${joined(digests)})`),
       (rows) => digests.map((one) => rows.find((row) => row.digest === one))
@@ -83,8 +80,14 @@ export class PlayerTables {
     return Effect.map(this.select(sql`player = ${player} AND cluster = ${this.cluster}`), ([row]) => row)
   }
 
-  bySuccessor(player: string): Stored<ReadonlyArray<PlayerRow>> {
-    return this.select(sql`successor = ${player}`)
+  /** The guests who have signed in to this account. */
+  guestsOf(account: string): Stored<ReadonlyArray<string>> {
+    return Effect.map(
+      this.select(sql`successor = (
+        SELECT player FROM hostless_players WHERE cluster = ${this.cluster} AND digest = ${hashOf(account)}
+      )`),
+      (guests) => guests.map((guest) => guest.account)
+    )
   }
 
   /** Null for an unused key. Read the rows first. A key that is recorded after this call has then changed a revision. */
@@ -143,9 +146,12 @@ export class PlayerTables {
   }
 
   /** Deletes the player, and the guests who have signed in to that account. */
-  erase(player: string): Stored<void> {
-    const all = sql`SELECT player FROM hostless_players WHERE player = ${player} OR successor = ${player}`
-    return Effect.asVoid(this.database.write(this.deleting(all), true))
+  erase(account: string): Stored<void> {
+    return Effect.flatMap(this.byAccounts([account]), ([row]) => {
+      if (row === undefined) return Effect.void
+      const all = sql`SELECT player FROM hostless_players WHERE player = ${row.player} OR successor = ${row.player}`
+      return Effect.asVoid(this.database.write(this.deleting(all), true))
+    })
   }
 
   /** Deletes some of the guests who have not played since then, and returns whether there may be more. */
@@ -160,58 +166,22 @@ export class PlayerTables {
     })
   }
 
-  /** One statement reads each player together with their keys, so that the two agree. */
-  page(after: string, limit: number): Stored<ReadonlyArray<WholePlayer>> {
-    const statement = sql`
-      SELECT ${columns}, (SELECT string_agg(key, ' ') FROM hostless_settled WHERE player = own.player) AS keys
-      FROM hostless_players AS own WHERE cluster = ${this.cluster} AND digest > ${after} ORDER BY digest LIMIT ${limit}`
-    return Effect.map(
-      this.database.read(statement),
-      (rows) =>
-        rows.map((row) => ({
-          ...asRows([row])[0]!,
-          keys: (row["keys"] as string | null)?.split(" ") ?? [],
-          scores: []
-        }))
-    )
+  /** The statements that put a restored player in the place of an account that has nothing saved. */
+  replacing({ row, scores }: Change): ReadonlyArray<Statement> {
+    return [
+      sql`DELETE FROM hostless_players
+        WHERE cluster = ${this.cluster} AND digest = ${row.digest} AND saved IS NULL AND mu IS NULL`,
+      ...this.listing(row.player, scores, sql`true`),
+      this.inserting(row)
+    ]
   }
 
-  /**
-   * Adds the players whose accounts have nothing saved here, and returns the others. A player's row comes last, so a call that
-   * was interrupted can be repeated.
-   */
-  restore(players: ReadonlyArray<WholePlayer>): Stored<ReadonlyArray<WholePlayer>> {
-    return Effect.gen(this, function*() {
-      if (players.length === 0) return []
-      const found = yield* this.select(
-        sql`cluster = ${this.cluster} AND digest IN (${joined(players.map((one) => one.digest))})`
-      )
-      const known = new Map(found.map((row) => [row.digest, row]))
-      const missing = players.filter((one) => known.get(one.digest)?.player !== one.player)
-      const isTaken = (one: WholePlayer): boolean => (known.get(one.digest)?.saved ?? known.get(one.digest)?.mu) != null
-      const statements = missing.flatMap((one) =>
-        isTaken(one) ? [] : [
-          ...one.keys.map((key) => this.recording(one.player, key, sql`true`)),
-          sql`DELETE FROM hostless_players
-          WHERE cluster = ${this.cluster} AND digest = ${one.digest} AND saved IS NULL AND mu IS NULL`,
-          ...this.listing(one.player, one.scores, sql`true`),
-          this.inserting(one)
-        ]
-      )
-      let batch: Array<Statement> = []
-      let values = 0
-      for (const statement of statements) {
-        if (values + statement.values.length > valuesMax) {
-          yield* this.database.write(batch)
-          batch = []
-          values = 0
-        }
-        batch.push(statement)
-        values += statement.values.length
-      }
-      if (batch.length > 0) yield* this.database.write(batch)
-      return missing.filter(isTaken)
-    })
+  /** The statements that delete the keys of a player who was not restored after all. */
+  forgettingKeys(player: string): ReadonlyArray<Statement> {
+    return [
+      sql`DELETE FROM hostless_settled WHERE player = ${player}`,
+      sql`DELETE FROM hostless_refused WHERE player = ${player}`
+    ]
   }
 
   private select(condition: Statement): Stored<ReadonlyArray<PlayerRow>> {

@@ -22,10 +22,13 @@ import { nonce } from "../../network/links/LinkPlace.ts"
 import { retry } from "../../network/queues/Retry.ts"
 import { cleanUp } from "../Cleanup.ts"
 import { type FoundRow, type ListedRow, readersOf } from "../StoredForms.ts"
+import * as PlayerDatabasePostgres from "./PlayerDatabasePostgres.ts"
 import * as PostgresDatabase from "./PostgresDatabase.ts"
 import { lackOf } from "./PostgresErrors.ts"
+import * as PostgresFence from "./PostgresFence.ts"
 import * as PostgresGames from "./PostgresGames.ts"
 import * as PostgresKeys from "./PostgresKeys.ts"
+import * as PostgresSnapshot from "./PostgresSnapshot.ts"
 import { statementsOf } from "./PostgresStatements.ts"
 
 export interface Options {
@@ -65,7 +68,8 @@ export const layer = (
       const database = yield* PostgresDatabase.make(url, keepsTime(game) ? "listings" : "journals")
       const { isTransferring, lane, quote } = database
       const lifetimeMs = keepsTime(game) ? game.lifetime?.roomMs ?? 0 : null
-      const sql = statementsOf(quote, `${game.name}/${cluster}`, nonce(), lifetimeMs)
+      const clusterName = `${game.name}/${cluster}`
+      const sql = statementsOf(quote, clusterName, nonce(), lifetimeMs)
       const versions = [game.version, ...Object.keys(game.migrations ?? {}).map(Number)]
       // Each operation has its own lane, so one that is blocked cannot hold up the others.
       const run = {
@@ -127,7 +131,13 @@ export const layer = (
           if (restoredAtMs === null) yield* noteRestore
           return yield* commit(command)
         }),
-        keys: PostgresKeys.over({ read: run.registry, write: run.probe }, quote, `${game.name}/${cluster}`),
+        keys: PostgresKeys.over({ read: run.registry, write: run.probe }, quote, clusterName),
+        players: {
+          exist: Effect.map(run.listings(PostgresSnapshot.findPlayerTables), ([row]) => row!["exist"] === true),
+          open: PlayerDatabasePostgres.make(url, clusterName),
+          fence: (forMs) => Effect.asVoid(run.commit(PostgresFence.fencing(quote, clusterName, forMs)))
+        },
+        snapshot: PostgresSnapshot.take(database, clusterName),
         append: (group, rows) => {
           const plain = sql.appendPlain(group, rows)
           if (plain === null) return appendAny(group, rows)

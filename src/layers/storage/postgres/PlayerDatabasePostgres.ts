@@ -4,6 +4,7 @@ import type { SqlValue, Statement } from "../../../core/storage/Sql.ts"
 import type { ClusterStorageError } from "../../../services/cluster/ClusterStorage.ts"
 import type { PlayerDatabaseService } from "../../../services/storage/PlayerDatabase.ts"
 import * as PostgresDatabase from "./PostgresDatabase.ts"
+import * as PostgresFence from "./PostgresFence.ts"
 import { base64, type BoundStatements, withValues } from "./PostgresValues.ts"
 
 /** Texts and bytes stay out of the statements, which PostgreSQL logs when one fails. */
@@ -16,21 +17,22 @@ export const bound = (statements: ReadonlyArray<Statement>): BoundStatements =>
     return statements.map(({ parts, values }) => String.raw({ raw: parts }, ...values.map(textOf))).join(";")
   })
 
-/** A tool that only looks sets `isReadOnly`, and then creates no tables. */
+/** `cluster` is the game's name, a slash and the cluster's name. */
 export const make = Effect.fnUntraced(
-  function*(
-    url: string,
-    isReadOnly = false
-  ): Effect.fn.Return<PlayerDatabaseService, ClusterStorageError, Scope.Scope> {
+  function*(url: string, cluster: string): Effect.fn.Return<PlayerDatabaseService, ClusterStorageError, Scope.Scope> {
     // The cluster's storage already warns about this address.
-    const { lane } = yield* Logger.withMinimumLogLevel(
-      PostgresDatabase.make(url, isReadOnly ? "read-only" : "players"),
-      LogLevel.Error
-    )
+    const { lane, quote } = yield* Logger.withMinimumLogLevel(PostgresDatabase.make(url, "players"), LogLevel.Error)
     const read = lane("read", 3)
     const write = lane("write", 2)
     // A server that cannot use the tables refuses to start, so that a deploy stops before it reaches any player.
-    if (!isReadOnly) yield* Effect.catchIf(read("SELECT 1"), ({ reason }) => reason === "away", () => Effect.void)
-    return { read: (statement) => read(bound([statement])), write: (statements) => write(bound(statements)) }
+    yield* Effect.catchIf(read("SELECT 1"), ({ reason }) => reason === "away", () => Effect.void)
+    const checkFence = PostgresFence.checking(quote, cluster)
+    return {
+      read: (statement) => read(bound([statement])),
+      write: (statements) => {
+        const { text, values } = bound(statements)
+        return write({ text: checkFence + text, values })
+      }
+    }
   }
 )

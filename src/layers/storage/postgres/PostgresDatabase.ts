@@ -6,7 +6,7 @@ import { ClusterStorageError } from "../../../services/cluster/ClusterStorage.ts
 import { isMissing } from "../../network/sockets/Missing.ts"
 import * as Lane from "../Lane.ts"
 import { refused } from "../StoredForms.ts"
-import { answerWithinMs, type Connection, connector } from "./PostgresConnect.ts"
+import { answerWithinMs, close, type Connection, connector } from "./PostgresConnect.ts"
 import { codeOf, insufficientPrivilege, lackOf, Problem, problemOf } from "./PostgresErrors.ts"
 import {
   findBorrowedPrivileges,
@@ -18,6 +18,7 @@ import {
 import { createListings, findListings, missingListingPrivileges } from "./PostgresListings.ts"
 import { preparePlayers } from "./PostgresPlayers.ts"
 import { Pool, type Rows } from "./PostgresPool.ts"
+import { preambleOf } from "./PostgresPreamble.ts"
 import { resolve, type Settings } from "./PostgresSettings.ts"
 import { createTables, findTables, missingPrivileges, readFormat } from "./PostgresStatements.ts"
 import type { Statements } from "./PostgresValues.ts"
@@ -69,6 +70,9 @@ const closeTables = async (read: Read, write: Read, warn: Warn): Promise<void> =
 export type Run = (statements: Statements) => Effect.Effect<Rows, ClusterStorageError>
 
 export type Database = Effect.Effect.Success<ReturnType<typeof make>>
+
+/** Longer than a runner keeps an unused snapshot. */
+const snapshotIdleMs = 120_000
 
 const undefinedTable = "42P01"
 
@@ -173,5 +177,25 @@ export const make = Effect.fnUntraced(function*(address: string, use: Use = "jou
         )
       )
   }
-  return { lane, quote: pg.escapeLiteral, isTransferring: (): boolean => pool.isTransferring }
+
+  const attempt = <A>(request: () => Promise<A>): Effect.Effect<A, ClusterStorageError> =>
+    Effect.tryPromise({ try: request, catch: errorOf })
+
+  /** A connection of its own, whose queries all see one snapshot. Closing it ends the transaction. */
+  const snapshot = Effect.gen(function*() {
+    yield* attempt(() => run("read", "SELECT 1", answerWithinMs))
+    const { client, searchPath } = yield* Effect.acquireRelease(
+      attempt(connect),
+      (opened) => Effect.sync(() => close(opened.client))
+    )
+    // The next query reports it.
+    client.on("error", () => {})
+    yield* attempt(() =>
+      client.query(`BEGIN;${preambleOf({ kind: "snapshot", withinMs: snapshotIdleMs, searchPath })}`)
+    )
+    return (text: string, values: ReadonlyArray<unknown>): Effect.Effect<Rows, ClusterStorageError> =>
+      attempt(async () => (await client.query(text, [...values])).rows)
+  })
+
+  return { lane, snapshot, quote: pg.escapeLiteral, isTransferring: (): boolean => pool.isTransferring }
 })

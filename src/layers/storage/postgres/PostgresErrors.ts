@@ -1,4 +1,5 @@
 /** Turns the driver's errors into causes that an operator can act on, and tells mistakes from outages. */
+import { fencedCode } from "./PostgresFence.ts"
 
 /** A problem that hostless finds itself. Its message is the whole cause. */
 export class Problem extends Error {
@@ -55,6 +56,7 @@ export const problemOf = (error: unknown): Problem => {
   if (error instanceof Problem) return error
   const code = codeOf(error)
   const message = messageOf(error)
+  if (code === fencedCode) return new Problem(message, false)
   if (isFromServer(error)) {
     // Authentication, database, schema, privileges, and a bad value in `options`.
     const isMistake = /^(?:28|3D|3F|42|22023)/.test(code) ||

@@ -1,7 +1,10 @@
 /** The games in a database. That one shares it is a row of the registry's table, so it needs no further privilege. */
-import { Effect, Stream } from "effect"
+import { Clock, Effect, Stream } from "effect"
+import type { Statement } from "../../../core/storage/Sql.ts"
 import type { JournalRow } from "../../../protocol/Registry.ts"
-import type { StoredGames } from "../../../services/cluster/ClusterStorage.ts"
+import type { ClusterStorageError, StoredGames } from "../../../services/cluster/ClusterStorage.ts"
+import { findPlayer, findReplay } from "../GameTraces.ts"
+import { bound } from "./PlayerDatabasePostgres.ts"
 import type { Database } from "./PostgresDatabase.ts"
 import * as PostgresReader from "./PostgresReader.ts"
 
@@ -20,6 +23,12 @@ export const make = (database: Database): StoredGames<ReadonlyArray<JournalRow>>
     Effect.suspend(() => read(findClusters)),
     (rows) => rows.map((row) => `${row["cluster"]}`)
   )
+  const hasRows = (table: string, find: Statement): Effect.Effect<boolean, ClusterStorageError> =>
+    Effect.flatMap(
+      read(`SELECT to_regclass(${quote(table)}) AS name`),
+      ([row]) =>
+        row!["name"] === null ? Effect.succeed(false) : Effect.map(read(bound([find])), ({ length }) => length > 0)
+    )
   return {
     place: "The database",
     names: Effect.map(clusters, (all) => [...new Set(all.map(gameOf))]),
@@ -29,6 +38,9 @@ export const make = (database: Database): StoredGames<ReadonlyArray<JournalRow>>
         Stream.flatMap((cluster) => PostgresReader.scan(database, cluster)),
         Stream.map(([, rows]) => rows)
       ),
+    hasPlayers: (game) => hasRows("hostless_players", findPlayer(game)),
+    hasReplays: (game) =>
+      Effect.flatMap(Clock.currentTimeMillis, (nowMs) => hasRows("hostless_replays", findReplay(game, nowMs))),
     isShared: (game) =>
       Effect.map(
         read(`SELECT cluster FROM hostless_registry WHERE cluster = ${quote(markOf(game))}`),

@@ -15,9 +15,19 @@ const bytesMaxByDefault = 1_024 * 1024 * 1024
 const findTables = `SELECT ${tableNames.map((name) => `to_regclass('${name}') IS NOT NULL`).join(" AND ")} AS "exist"`
 const createTables = `SELECT pg_advisory_xact_lock(hashtext('hostless_replays')); ${schema}; ${revokeDefaultGrants}`
 
-/** Other writes do not wait for the disk. This one does, and so makes the deletions before it durable. */
-const flush =
-  "UPDATE hostless_replays SET bytes = 0 WHERE id = (SELECT id FROM hostless_replays WHERE is_deleted = 1 LIMIT 1)"
+/** Other writes do not wait for the disk. This one does, and so makes those before it durable. */
+const flush = "UPDATE hostless_replays SET bytes = bytes WHERE id = (SELECT id FROM hostless_replays LIMIT 1)"
+
+/** For a tool that only looks. Null if the tables do not exist. */
+export const readerOf = (
+  { lane }: PostgresDatabase.Database
+): Effect.Effect<ReplayDatabaseService["read"] | null, ClusterStorageError> => {
+  const read = lane("read", 1, withinMs)
+  return Effect.map(
+    read(findTables),
+    ([row]) => row!["exist"] === true ? (statement) => read(bound([statement])) : null
+  )
+}
 
 const make = Effect.fnUntraced(function*(url: string, isRecorded: boolean) {
   // The cluster's storage already warns about this address.

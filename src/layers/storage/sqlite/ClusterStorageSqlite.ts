@@ -5,14 +5,18 @@
 import { Chunk, Clock, Context, Effect, Layer, Option, type Scope, Stream } from "effect"
 import { existsSync } from "node:fs"
 import { apply } from "../../../core/cluster/Registry.ts"
+import { playStopped } from "../../../core/host/backend/PlayStop.ts"
 import { fieldsOf } from "../../../protocol/MsgpackField.ts"
 import type { JournalRow } from "../../../protocol/Registry.ts"
 import {
   ClusterStorage,
-  type ClusterStorageError,
+  ClusterStorageError,
   type ClusterStorageService,
-  type StorageContents
+  type StorageContents,
+  type StorageSnapshot,
+  type StoredPlayers
 } from "../../../services/cluster/ClusterStorage.ts"
+import * as Monotonic from "../../../services/node/Monotonic.ts"
 import { supervised } from "../../../services/node/Supervisor.ts"
 import { PlayerDatabase, type PlayerDatabaseService } from "../../../services/storage/PlayerDatabase.ts"
 import { cleanUp } from "../Cleanup.ts"
@@ -38,13 +42,44 @@ const storedRow = ({ listing, ...row }: JournalRow): Row => {
 }
 
 /** Two requests at a time, so that a crowd's reads never queue ahead of a room's move. */
-const playersOver = ({ ask }: { readonly ask: SqliteThread.Ask }): PlayerDatabaseService => {
+const playersOver = (ask: SqliteThread.Ask, nowMs: () => number): StoredPlayers & PlayerDatabaseService => {
   const inTurn = Effect.unsafeMakeSemaphore(2).withPermits(1)
-  return {
+  let fencedUntilMs = -Infinity
+  const database: PlayerDatabaseService = {
     read: (statement) => inTurn(ask("readPlayers", statement)),
-    write: (statements, erases = false) => inTurn(ask("writePlayers", statements, erases))
+    write: (statements, erases = false) =>
+      inTurn(Effect.suspend(() =>
+        nowMs() < fencedUntilMs
+          ? new ClusterStorageError({ reason: "away", detail: playStopped })
+          : ask("writePlayers", statements, erases)
+      ))
+  }
+  const exist = Effect.map(ask("playerTables"), (names) => names.length > 0)
+  return {
+    ...database,
+    exist,
+    open: Effect.succeed(database),
+    fence: (forMs) =>
+      Effect.suspend(() => {
+        fencedUntilMs = nowMs() + forMs
+        // The thread answers in order, so the earlier writes are stored by then.
+        return forMs === 0 ? Effect.void : Effect.asVoid(exist)
+      })
   }
 }
+
+/** If the scrub at its end fails, it stays owed, and the next write reports why. */
+const snapshotOver = (ask: SqliteThread.Ask): Effect.Effect<StorageSnapshot, ClusterStorageError, Scope.Scope> =>
+  Effect.map(
+    Effect.acquireRelease(ask("openSnapshot"), ({ id }) => Effect.ignore(ask("closeSnapshot", id))),
+    ({ id, playerTables }) => ({
+      journals: (after) => ask("snapshotJournals", id, after),
+      players: playerTables.length === 0 ? null : {
+        hasRefusedKeys: playerTables.includes("hostless_refused"),
+        read: (statement) => ask("snapshotPlayers", id, statement)
+      }
+    })
+  )
 
 const make = Effect.fnUntraced(function*(options: Options) {
   const { ask, read, registry: stored } = yield* SqliteThread.start(options)
@@ -61,10 +96,13 @@ const make = Effect.fnUntraced(function*(options: Options) {
   const commits = yield* Effect.makeSemaphore(1)
   yield* supervised("expired room cleanup", cleanUp(write((nowMs) => ask("cleanUp", nowMs))))
 
+  const players = playersOver(ask, () => Monotonic.nowMs(clock))
   const storage = {
     isExclusive: true,
     outageMs: 0,
     keys: null,
+    players,
+    snapshot: snapshotOver(ask),
     isTransferring: () => false,
     registry: Effect.sync(() => registry),
     commit: (command) =>
@@ -89,7 +127,7 @@ const make = Effect.fnUntraced(function*(options: Options) {
       restoredAtMs: () => 0
     }
   } satisfies ClusterStorageService
-  return Context.add(Context.make(ClusterStorage, storage), PlayerDatabase, playersOver({ ask })) as Context.Context<
+  return Context.add(Context.make(ClusterStorage, storage), PlayerDatabase, players) as Context.Context<
     ClusterStorage
   >
 })
@@ -124,6 +162,6 @@ export const scan = (options: Options): Stream.Stream<GroupJournal, ClusterStora
 export const journals = (options: Options): Effect.Effect<ReadonlyArray<GroupJournal>, ClusterStorageError> =>
   Effect.map(Stream.runCollect(scan(options)), Chunk.toReadonlyArray)
 
-/** The players in a file on which no server is running. */
-export const players = (options: Options): Effect.Effect<PlayerDatabaseService, ClusterStorageError, Scope.Scope> =>
-  Effect.map(SqliteThread.start(options), playersOver)
+/** The contents of a file on which no server is running. */
+export const snapshot = (options: Options): Effect.Effect<StorageSnapshot, ClusterStorageError, Scope.Scope> =>
+  Effect.flatMap(SqliteThread.start(options), ({ ask }) => snapshotOver(ask))

@@ -6,6 +6,7 @@ import type { DueQuery, NamesQuery, Search } from "../../../protocol/Registry.ts
 import { createPlayerTables } from "../players/PlayerSchema.ts"
 import type { StoredListing } from "../StoredForms.ts"
 import { SqliteFile } from "./SqliteFile.ts"
+import { SqliteSnapshots } from "./SqliteSnapshots.ts"
 import { type Row, schema, SqliteTables } from "./SqliteTables.ts"
 
 export type Operations = ReturnType<typeof open>["operations"]
@@ -14,18 +15,34 @@ export type Operations = ReturnType<typeof open>["operations"]
 export const open = (path: string, format: number) => {
   const file = new SqliteFile(path, format, schema)
   const tables = new SqliteTables(file)
+  const snapshots = new SqliteSnapshots(file)
   /** A crash may have interrupted an erasure, so one is owed at first. */
   let owesScrub = true
   let writtenBytes = 0
 
+  /** A snapshot still reads the deleted rows, so the scrub stays owed until the last one closes. */
   const scrub = (): void => {
+    if (file.hasSnapshots) return
     file.scrub()
     owesScrub = false
   }
 
-  /** An erasure fails unless its bytes are gone, so that nobody is told otherwise. */
+  /** The log may have filled the disk for a snapshot's sake, and a checkpoint lets the next attempt reuse it. */
+  const transaction = <A>(nowMs: number, change: () => A): A => {
+    try {
+      return tables.transaction(nowMs, change)
+    } catch (error) {
+      if (file.hasSnapshots) {
+        snapshots.closeAll("a write has failed")
+        owesScrub = true
+      }
+      throw error
+    }
+  }
+
+  /** An erasure fails unless its bytes are gone or a snapshot holds them, so that nobody is told otherwise. */
   const write = <A>(nowMs: number, rows: ReadonlyArray<Row>, erases: boolean, change: () => A): A => {
-    const result = tables.transaction(nowMs, change)
+    const result = transaction(nowMs, change)
     writtenBytes = rows.reduce((sum, { bytes }) => sum + bytes.length, 0)
     if (erases || rows.some((row) => row.erases)) {
       owesScrub = true
@@ -40,6 +57,11 @@ export const open = (path: string, format: number) => {
     if (!hasPlayerTables) file.transaction(() => createPlayerTables.split(";").map((one) => file.run(one)))
     hasPlayerTables = true
   }
+
+  /** The names of the players' tables that exist. */
+  const playerTables = (): ReadonlyArray<string> =>
+    file.all<{ name: string }>("select name from sqlite_schema where type = 'table' and name like 'hostless%'")
+      .map(({ name }) => name)
 
   const operations = {
     format: () => file.format,
@@ -89,6 +111,14 @@ export const open = (path: string, format: number) => {
       // These tables have no use for the time.
       return write(0, [], erases, () => statements.map(runSql).at(-1) ?? [])
     },
+    playerTables,
+    openSnapshot: () => ({ id: snapshots.open(), playerTables: playerTables() }),
+    snapshotJournals: (id: number, after: string) => snapshots.journals(id, after),
+    snapshotPlayers: (id: number, statement: Statement) => snapshots.query(id, statement),
+    closeSnapshot: (id: number) => {
+      snapshots.close(id)
+      if (owesScrub) scrub()
+    },
     groups: () => tables.groups(),
     names: (query: NamesQuery) => tables.names(query),
     due: (query: DueQuery) => tables.due(query),
@@ -96,6 +126,7 @@ export const open = (path: string, format: number) => {
     search: (search: Search) => tables.search(search),
     /** If the scrub fails, the write-ahead log stays for the next start. */
     close: () => {
+      snapshots.closeAll("the server is stopping")
       scrub()
       file.close()
     }
@@ -105,6 +136,8 @@ export const open = (path: string, format: number) => {
   const maintain = (): void => {
     const bytes = writtenBytes
     writtenBytes = 0
+    snapshots.closeIfLogIsLarge()
+    if (file.hasSnapshots) return
     if (owesScrub) scrub()
     else if (file.isCheckpointDue(bytes)) file.checkpoint()
   }

@@ -10,7 +10,7 @@ import { ownRoomsMax } from "../../../protocol/OwnRoomOrder.ts"
 import type { DueQuery, DueRoom, JournalRow, NamesQuery, Registry, Search } from "../../../protocol/Registry.ts"
 import type { FoundRow, ListedRow, StoredListing } from "../StoredForms.ts"
 import { damaged } from "./SqliteErrors.ts"
-import type { SqliteFile } from "./SqliteFile.ts"
+import type { Snapshot, SqliteFile } from "./SqliteFile.ts"
 
 /** `hasEnded` is set on the snapshot of a room that has ended. */
 export type Row = JournalRules.Row<StoredListing> & { readonly hasEnded?: boolean }
@@ -76,6 +76,24 @@ const digestOf = (accountId: string): Uint8Array =>
 
 const sumOf = ({ bytes, epoch, seq }: Pick<JournalRow, "bytes" | "epoch" | "seq">): number =>
   (crc32(bytes) ^ epoch ^ seq) | 0
+
+type Reader = Pick<Snapshot, "all">
+
+export const groupsIn = (reader: Reader): ReadonlyArray<string> =>
+  reader.all<{ name: string }>(findGroups).map(({ name }) => name)
+
+/** `path` names the file in an error. */
+export const journalIn = (reader: Reader, path: string, group: string, room: RoomId): ReadonlyArray<JournalRow> => {
+  const rows = reader.all<Omit<JournalRow, "room"> & { sum: number }>(
+    `select shard, epoch, seq, is_snapshot as isSnapshot, sum, bytes from rooms join journal on ${rowsOf("rooms.id")}
+    where shard_group = ? and room = ? order by journal.id`,
+    [group, room]
+  )
+  return rows.map(({ sum, ...row }) => {
+    if (sum !== sumOf(row)) throw damaged(path, `a row of the room "${room}" has a wrong checksum`)
+    return { room, ...row, isSnapshot: Boolean(row.isSnapshot) }
+  })
+}
 
 export class SqliteTables implements JournalRules.Tables<StoredListing> {
   registry: Pick<Registry, "locks"> = { locks: {} }
@@ -178,15 +196,7 @@ export class SqliteTables implements JournalRules.Tables<StoredListing> {
   }
 
   journal(group: string, room: RoomId): ReadonlyArray<JournalRow> {
-    const rows = this.file.all<Omit<JournalRow, "room"> & { sum: number }>(
-      `select shard, epoch, seq, is_snapshot as isSnapshot, sum, bytes from rooms join journal on ${rowsOf("rooms.id")}
-      where shard_group = ? and room = ? order by journal.id`,
-      [group, room]
-    )
-    return rows.map(({ sum, ...row }) => {
-      if (sum !== sumOf(row)) throw damaged(this.file.path, `a row of the room "${room}" has a wrong checksum`)
-      return { room, ...row, isSnapshot: Boolean(row.isSnapshot) }
-    })
+    return journalIn(this.file, this.file.path, group, room)
   }
 
   /** The rooms of a group in order of name, including those that have moved. */
@@ -195,7 +205,7 @@ export class SqliteTables implements JournalRules.Tables<StoredListing> {
   }
 
   groups(): ReadonlyArray<string> {
-    return this.file.all<{ name: string }>(findGroups).map(({ name }) => name)
+    return groupsIn(this.file)
   }
 
   names({ after, group, isUnfinished }: NamesQuery): ReadonlyArray<RoomId> {

@@ -1,5 +1,5 @@
 /**
- * A backup is JSON Lines: a header, the file of each exported room, a line for each player, and a trailer with the number of rooms and the SHA-256 of all
+ * A backup is JSON Lines: a header, the lines of each store, and a trailer with the number of rooms and the SHA-256 of all
  * earlier lines. It is written and read one page at a time.
  */
 import { Effect, Option, Schema, type Scope, Stream } from "effect"
@@ -7,20 +7,26 @@ import { createHash, randomBytes } from "node:crypto"
 import { type FileHandle, open, rename, rm } from "node:fs/promises"
 import { dirname } from "node:path"
 import { decoderFor } from "../../../core/data/text/TextFile.ts"
+import { withKeysApart } from "../../../layers/host/players/PlayerLines.ts"
 import { syncDirectory } from "../../../layers/network/identity/WholeFile.ts"
 import { Count, Name } from "../../../protocol/Ids.ts"
+import { optional } from "../../../protocol/Optional.ts"
 import { formatOfJson, tooNew } from "../../../protocol/StoredFormat.ts"
+import { type ByStore, isEntry, SignIns, type StoreName, storeOf } from "../../../protocol/Stores.ts"
 
 /** Raise it with every change that an older release would misread. */
-const format = 2
-/** Twice that of the largest room. */
-const lineLengthMax = 12 * 2 ** 20
+const format = 3
+/** In format 2, a player's line has 35 characters for each match or keyed update. */
+const lineLengthMax = 2 ** 28
 
 const Header = Schema.Struct({
-  hostlessBackup: Schema.Literal(1, format),
+  hostlessBackup: Schema.Literal(1, 2, format),
   game: Name,
   version: Count,
-  atMs: Count
+  atMs: Count,
+  /** See `protocol/BackupCalls`. Both are missing before format 3. */
+  origins: optional(Schema.Array(Schema.String)),
+  signIns: optional(SignIns)
 })
 export type Header = typeof Header.Type
 const Trailer = Schema.Struct({ rooms: Count, sha256: Schema.String })
@@ -31,17 +37,26 @@ const parseTrailer = Schema.decodeOption(Schema.parseJson(Trailer))
 export const startsLikeBackup = (start: Buffer): boolean =>
   decoderFor(start).decode(start).startsWith("{\"hostlessBackup\"")
 
-const isRoom = (line: string): boolean => line.startsWith("{\"hostlessRoom\"")
-const isPlayer = (line: string): boolean => line.startsWith("{\"hostlessPlayer\"")
+const noEntries = (): Record<StoreName, number> => ({ players: 0, replays: 0, rooms: 0 })
 
-const attemptAt = (verb: string, path: string) => <A>(run: () => Promise<A>): Effect.Effect<A, string> =>
+const countIn = (counts: Record<StoreName, number>, line: string): void => {
+  const store = storeOf(line)
+  if (store !== undefined && isEntry(store, line)) counts[store]++
+}
+
+export const attemptAt = (verb: string, path: string) => <A>(run: () => Promise<A>): Effect.Effect<A, string> =>
   Effect.tryPromise({ try: run, catch: (error) => `Cannot ${verb} ${path} (${(error as Error).message}).` })
 
 export interface Writer {
-  readonly begin: (header: Omit<Header, "hostlessBackup">) => Effect.Effect<void, string>
-  readonly add: (rooms: ReadonlyArray<string>) => Effect.Effect<void, string>
-  /** Gives the file its name, in the same directory. Until then, that path keeps what it had, which then moves to `keptAs`. */
-  readonly finish: (path: string, keptAs: string | null) => Effect.Effect<void, string>
+  /** Discards whatever has been written, and returns the header. */
+  readonly begin: (header: Omit<Header, "hostlessBackup">) => Effect.Effect<Header, string>
+  readonly add: (lines: ReadonlyArray<string>) => Effect.Effect<void, string>
+  /** The entries so far. */
+  readonly counts: ByStore<number>
+  /** Adds the trailer, and syncs the file. */
+  readonly finish: Effect.Effect<void, string>
+  /** Gives the file its name, in the same directory. Until then, that path keeps what it had. */
+  readonly rename: (path: string) => Effect.Effect<void, string>
 }
 
 export const create = Effect.fnUntraced(function*(path: string): Effect.fn.Return<Writer, string, Scope.Scope> {
@@ -51,22 +66,32 @@ export const create = Effect.fnUntraced(function*(path: string): Effect.fn.Retur
     attempt(() => open(partial, "ax", 0o600)),
     (handle) => Effect.ignore(attempt(() => handle.close().finally(() => rm(partial, { force: true }))))
   )
-  const hash = createHash("sha256")
-  let count = 0
-  const append = (lines: ReadonlyArray<string>): Effect.Effect<void, string> =>
-    attempt(() => {
-      const text = lines.map((line) => `${line}\n`).join("")
-      hash.update(text)
-      return file.appendFile(text)
-    })
+  let hash = createHash("sha256")
+  const counts = noEntries()
+  const append = (lines: ReadonlyArray<string>): Promise<void> => {
+    const text = lines.map((line) => `${line}\n`).join("")
+    hash.update(text)
+    for (const line of lines) countIn(counts, line)
+    return file.appendFile(text)
+  }
   return {
-    begin: (header) => append([JSON.stringify({ hostlessBackup: format, ...header })]),
-    add: (rooms) => Effect.map(append(rooms), () => void (count += rooms.filter(isRoom).length)),
-    finish: (target, keptAs) =>
+    begin: (given) =>
       attempt(async () => {
-        await file.appendFile(`${JSON.stringify({ rooms: count, sha256: hash.digest("hex") })}\n`)
-        await file.sync()
-        if (keptAs !== null) await rename(target, keptAs)
+        const header = { hostlessBackup: format, ...given } as const
+        hash = createHash("sha256")
+        Object.assign(counts, noEntries())
+        await file.truncate(0)
+        await append([JSON.stringify(header)])
+        return header
+      }),
+    add: (lines) => attempt(() => append(lines)),
+    counts,
+    finish: attempt(async () => {
+      await file.appendFile(`${JSON.stringify({ rooms: counts.rooms, sha256: hash.digest("hex") })}\n`)
+      await file.sync()
+    }),
+    rename: (target) =>
+      attempt(async () => {
         await rename(partial, target)
         await syncDirectory(dirname(path))
       })
@@ -74,9 +99,9 @@ export const create = Effect.fnUntraced(function*(path: string): Effect.fn.Retur
 })
 
 export interface Backup extends Header {
-  readonly rooms: number
-  readonly lines: Stream.Stream<string, string>
-  readonly players: Stream.Stream<string, string>
+  readonly counts: ByStore<number>
+  /** One store's lines, in the present format. */
+  readonly lines: (store: StoreName) => Stream.Stream<string, string>
 }
 
 /** Reads no further than it is asked to. */
@@ -89,21 +114,22 @@ async function* linesOf(file: FileHandle): AsyncGenerator<string> {
     const { bytesRead } = await file.read(chunk, 0, chunk.length, at)
     if (bytesRead === 0) return yield rest
     at += bytesRead
-    const lines = (rest + decoder.decode(chunk.subarray(0, bytesRead), { stream: true })).split(/\r?\n/)
+    const lines = decoder.decode(chunk.subarray(0, bytesRead), { stream: true }).split("\n")
+    lines[0] = rest + lines[0]
     rest = lines.pop()!
     if (rest.length > lineLengthMax) throw new Error("it is damaged: a line is too long")
-    yield* lines
+    for (const line of lines) yield line.endsWith("\r") ? line.slice(0, -1) : line
   }
 }
 
 /** Returns a sentence about the file if it is not a whole backup. */
-const verify = async (file: FileHandle): Promise<Omit<Backup, "lines" | "players"> | string> => {
+const verify = async (file: FileHandle): Promise<Omit<Backup, "lines"> | string> => {
   const { buffer } = await file.read(Buffer.alloc(64), 0, 64, 0)
   if (!startsLikeBackup(buffer)) return "is not a backup of hostless."
   const hash = createHash("sha256")
   let header: Header | null = null
   let trailer: typeof Trailer.Type | null = null
-  let rooms = 0
+  const counts = noEntries()
   for await (const line of linesOf(file)) {
     if (header === null) {
       header = Option.getOrNull(parseHeader(line))
@@ -111,17 +137,17 @@ const verify = async (file: FileHandle): Promise<Omit<Backup, "lines" | "players
     } else if (trailer !== null) {
       if (line !== "") return "is damaged: something follows its end."
       continue
-    } else if (isRoom(line)) {
-      rooms++
-    } else if (!isPlayer(line)) {
+    } else if (storeOf(line) !== undefined) {
+      countIn(counts, line)
+    } else {
       trailer = Option.getOrNull(parseTrailer(line))
       if (trailer !== null) continue
     }
     hash.update(`${line}\n`)
   }
   if (header === null || trailer === null) return "is incomplete: its end is missing."
-  const isIntact = trailer.sha256 === hash.digest("hex") && trailer.rooms === rooms
-  return isIntact ? { ...header, rooms } : "is damaged: its checksum does not match."
+  const isIntact = trailer.sha256 === hash.digest("hex") && trailer.rooms === counts.rooms
+  return isIntact ? { ...header, counts } : "is damaged: its checksum does not match."
 }
 
 /** Null if the file's header is damaged, or is from a later release. */
@@ -141,8 +167,17 @@ export const read = Effect.fnUntraced(function*(path: string): Effect.fn.Return<
   )
   const found = yield* attempt(() => verify(file))
   if (typeof found === "string") return yield* Effect.fail(`${path} ${found}`)
-  const lines = Stream.suspend(() =>
-    Stream.fromAsyncIterable(linesOf(file), (error) => `Cannot read ${path} (${(error as Error).message}).`)
-  )
-  return { ...found, lines: Stream.filter(lines, isRoom), players: Stream.filter(lines, isPlayer) }
+  async function* linesOfStore(store: StoreName, hasKeysInline: boolean): AsyncGenerator<string> {
+    for await (const line of linesOf(file)) {
+      if (storeOf(line) === store) yield* hasKeysInline ? withKeysApart(line) : [line]
+    }
+  }
+  const lines: Backup["lines"] = (store) =>
+    Stream.suspend(() =>
+      Stream.fromAsyncIterable(
+        linesOfStore(store, store === "players" && found.hostlessBackup === 2),
+        (error) => `Cannot read ${path} (${(error as Error).message}).`
+      )
+    )
+  return { ...found, lines }
 })

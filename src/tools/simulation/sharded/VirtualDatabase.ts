@@ -26,6 +26,11 @@ export const storageOver = (store: Store, ask: <A>(answer: () => A) => Effect.Ef
   journal: (group, room) => ask(() => store.journal(group, room)),
   probe: null,
   keys: null,
+  players: null,
+  snapshot: Effect.map(ask(() => store.copy()), (copy) => ({
+    journals: (after) => ask(() => copy.journalsAfter(after)),
+    players: null
+  })),
   rooms: {
     restoredAtMs: () => 0,
     groups: ask(() => store.groups()),

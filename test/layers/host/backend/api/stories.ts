@@ -53,6 +53,7 @@ const over = (states: ReadonlyArray<Room.RoomState>, own: Partial<RoomPortServic
     operate: () => Effect.succeed({ _tag: "replays", answer: { _tag: "deleted", rooms: [] } } as never),
     failures: () => Effect.succeed([]),
     purgeHistory: (_, isDryRun) => Effect.as(Effect.sync(() => isDryRun || purged.push("history")), []),
+    storage: null,
     erasure: { goneWithinMs: 5_000, outOfReach: [] },
     ...own
   }

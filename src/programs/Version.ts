@@ -1,2 +1,2 @@
 /** Set by `npm run release`. */
-export const version = "0.7.0"
+export const version = "0.8.0"

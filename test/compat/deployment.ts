@@ -11,7 +11,7 @@ import { eventually, Lan, RealNode, Run } from "../journeys/process/nodes.ts"
 import { invited, listed } from "../journeys/process/peers.ts"
 import { linkPort, programsFor } from "./golden.ts"
 import { importFrom } from "./project.ts"
-import { commandOf, head, up } from "./releases.ts"
+import { commandOf, up } from "./releases.ts"
 
 export type DiceKind = "tick" | "committed" | "predicted"
 
@@ -116,8 +116,7 @@ export const deploy = async (root: string, shape: Shape, storage: string, phase:
     if (runnerAt === undefined) {
       const isBully = ordering === "tick" && !own.includes("--storage") && !own.includes("--election")
       const peers = ["--discovery-port", `${lan.discoveryPort}`, ...isBully ? ["--election", "bully"] : []]
-      // The releases up to 0.6.0 record an open cluster.
-      const access = root !== head ? [] : isBully && !own.includes("--quorum") ? invited : listed(addresses.values())
+      const access = isBully && !own.includes("--quorum") ? invited : listed(addresses.values())
       return launch(name, version, addresses.get(name)!, "serve", ...peers, ...access, ...own)
     }
     const command = hasGateway

@@ -35,7 +35,8 @@ describe.each(releases().filter((release) => frozenIn(release, "dice").length > 
       if (story.isPostgres && !hasPostgres) skip("PostgreSQL is not installed")
       const game = await deploy(head, story, await restore(file), "open")
       const found = await reopen(game, story.openings[opening]!, recorded)
-      const compared = (seen: unknown): unknown => title === "predicted-runner" ? upToLastTick(seen, recorded) : seen
+      const hasLostView = release === "0.6.0" && title === "predicted-runner"
+      const compared = (seen: unknown): unknown => hasLostView ? upToLastTick(seen, recorded) : seen
       expect(compared(found)).toEqual(compared(playedOn[opening]))
     })
   }
@@ -46,7 +47,8 @@ describe.each(releases().filter((release) => frozenIn(release, "dice").length > 
     expect(found).toMatchObject(frozenJson<object>(release, "dice", `${name}.json`))
   })
 
-  test.for(diceKinds)("a tab with a %s game plays on as in the release", async (kind, { skip }) => {
+  const kinds = diceKinds.filter((kind) => frozenIn(release, "dice").includes(`tab-${kind}.json`))
+  test.for(kinds)("a tab with a %s game plays on as in the release", async (kind, { skip }) => {
     if (findChromium() === null) skip("Chromium is not installed")
     const saved = frozenJson<SavedDiceTab & { readonly playedOn: unknown }>(release, "dice", `tab-${kind}.json`)
     expect(await (await diceApp(head, kind)).playOn(saved)).toEqual(saved.playedOn)

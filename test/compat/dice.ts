@@ -72,6 +72,8 @@ export interface Recorded {
   readonly rooms: Readonly<Record<string, ReturnType<typeof seenIn>>>
   /** The effects and results that the backend failed to handle. */
   readonly waiting: ReadonlyArray<Delivery>
+  /** Set if the time until the data is opened counts as an outage, after which the timers of "due" depend on the real time. */
+  readonly isOutage?: boolean
 }
 
 /** A story's JSON file. `playedOn` has the release's result of `playOn` for each opening. */
@@ -159,7 +161,7 @@ const untilSettled = async (game: Deployment): Promise<void> => {
 }
 
 /** Plays a story on empty storage, and ends with every process killed. */
-export const recordDice = async (game: Deployment, { dice, ending }: DiceStory): Promise<Recorded> => {
+export const recordDice = async (game: Deployment, { dice, ending, runnerAt }: DiceStory): Promise<Recorded> => {
   await game.start(1)
   await untilSettled(game)
   const ids = dice === "committed" ? ["main"] : ["lobby", ...Object.keys(scripts)]
@@ -191,7 +193,11 @@ export const recordDice = async (game: Deployment, { dice, ending }: DiceStory):
     await game.stop("SIGKILL", ["one"])
   }
   await roll(game, main, "last")
-  const recorded = { rooms: { ...rooms, main: seenIn(main) }, waiting: game.deliveries() }
+  const recorded = {
+    rooms: { ...rooms, main: seenIn(main) },
+    waiting: game.deliveries(),
+    isOutage: runnerAt !== undefined
+  }
   // A server shows a move before its disk has it.
   await sleep(1_000)
   await game.stop("SIGKILL")
@@ -231,7 +237,8 @@ export const reopen = async (game: Deployment, { undoes, version }: Opening, rec
   const majority = names.filter((name) => name !== "two")
   const hasVoters = names.length > 1 && runnerAt !== undefined
   await game.start(version, hasVoters ? [await game.convert(version, majority)] : majority, ...undo)
-  const rooms = await playOn(game, recorded, Object.keys(recorded.rooms))
+  const ids = Object.keys(recorded.rooms).filter((id) => id !== "due" || !recorded.isOutage)
+  const rooms = await playOn(game, recorded, ids)
   if (names.includes("two") && !hasVoters) await game.start(version, ["two"])
   await untilSettled(game)
   await game.stop("SIGKILL")

@@ -14,6 +14,8 @@ export interface SavedDiceTab {
   /** The fragment of the game's link. */
   readonly fragment: string
   readonly storage: BrowserStorage
+  /** Set if the time until the data is opened counts as an outage, so the tab has no timer that becomes overdue. */
+  readonly isOutage?: boolean
 }
 
 declare const joined: Promise<Client & Pick<TabRoom, "link">>
@@ -56,8 +58,10 @@ export const diceApp = async (root: string, kind: DiceKind) => {
       if (kind !== "committed") {
         await move(page, "team", "red")
         await page.evaluate(async () => (await joined).setReady())
-        await shown(page, "begins")
-        await move(page, "wind", { key: "early", hours: 20 })
+        await expect.poll(() => page.evaluate(async () => (await joined).match?.stage), { timeout: 120_000 }).toBe(
+          "playing"
+        )
+        await move(page, "wind", { key: "early", hours: 100 })
         await move(page, "wind", { key: "late", hours: 700 })
       }
       await play(page, "first")
@@ -65,16 +69,16 @@ export const diceApp = async (root: string, kind: DiceKind) => {
       const fragment = new URL(await page.evaluate(async () => (await joined).link)).hash
       const storage = await dump(blank)
       await page.close()
-      return { fragment, storage }
+      return { fragment, storage, isOutage: true }
     },
     /** Opens the storage with version 1 and with version 2, and returns what the player sees after more moves. */
-    playOn: async ({ fragment, storage }: SavedDiceTab) => {
+    playOn: async ({ fragment, isOutage, storage }: SavedDiceTab) => {
       const seen = []
       for (const version of [1, 2]) {
         await clear()
         await restore(blank, storage)
         const { errors, page } = await open(version, "open", fragment)
-        await shown(page, kind === "committed" ? "rolls first" : "early rings")
+        await shown(page, kind === "committed" || isOutage ? "rolls first" : "early rings")
         await play(page, "again")
         seen.push(await seenIn(page))
         expect(errors).toEqual([])

@@ -1,12 +1,13 @@
 /** The other checks run on whichever frozen files they find, so a file that is missing would go unnoticed. */
 import { expect, test } from "vitest"
+import { libraries, storageKinds } from "./club.ts"
 import { filesIn } from "./project.ts"
 import { frozen, releases } from "./releases.ts"
 
 const withExpectation = (...paths: ReadonlyArray<string>): ReadonlyArray<string> =>
   paths.flatMap((path) => [path, path.replace(/\.\w+$/, ".json")])
 
-/** The files that each release introduced. Every later release must have them too. */
+/** The files that each release introduced. Every later release must have them too, unless they are `optional`. */
 const introduced: Readonly<Record<string, ReadonlyArray<string>>> = {
   "0.1.0": ["commit.txt", "fields.txt", ...withExpectation("data/committed-log.zip")],
   "0.2.0": [
@@ -81,8 +82,16 @@ const introduced: Readonly<Record<string, ReadonlyArray<string>>> = {
       "dice/server.zip",
       "dice/voters.zip"
     )
-  ]
+  ],
+  "0.7.0": libraries.flatMap((library) => [
+    ...withExpectation(`club/${library}-sqlite.zip`, `club/${library}-postgres.sql`),
+    ...storageKinds.map((kind) => `club/${library}-${kind}.backup`)
+  ])
 }
+
+/** After 0.6.0, runners have no voters, and `dice/` and `club/` stand for the other games, so that CI's time stays bounded. */
+const optional =
+  /^(?:groups|stories|tabs)\/|^data\/(?!cluster\.|runner-(?:raft|committed)\.)|^dice\/(?:voters|quorum|tab-predicted)\./
 
 /** Projects of these releases recorded a replay in their tests. */
 const projectReplays = (release: string): ReadonlyArray<string> =>
@@ -97,7 +106,6 @@ const versions = [...new Set([...Object.keys(introduced), ...releases()])]
 test.each(versions)("no frozen file of %s is missing", (release) => {
   const present = new Set(filesIn(frozen(release)))
   const required = versions.slice(0, versions.indexOf(release) + 1).flatMap((version) => introduced[version] ?? [])
-    // Runners have had no voters since 0.6.0.
-    .filter((path) => !path.includes("/voters.") || versions.indexOf(release) <= versions.indexOf("0.6.0"))
+    .filter((path) => !optional.test(path) || versions.indexOf(release) <= versions.indexOf("0.6.0"))
   expect([...required, ...projectReplays(release)].filter((path) => !present.has(path))).toEqual([])
 })

@@ -52,7 +52,7 @@ const refusesNewer = async (url: string): Promise<void> => {
   }
 }
 
-/** The first release had neither replays nor traces. */
+/** The first release had none, and those from 0.7.0 on are in `dice/`. */
 const hasReplays = (release: string): boolean => existsSync(frozen(release, "data", "replay.json"))
 
 describe.each(releases())("data stored by %s", (release) => {
@@ -69,6 +69,15 @@ describe.each(releases())("data stored by %s", (release) => {
       if (scenario.isPostgres) assert.notEqual(opened.peerId, expected["peerId"])
       assert.deepEqual(opened, scenario.runnerAt === undefined ? expected : { ...expected, peerId: opened.peerId })
       if (scenario.isPostgres) await refusesNewer(storage)
+    })
+  }
+
+  if (existsSync(data("cluster.hostless-trace.gz"))) {
+    test("its trace opens with every entry", () => {
+      const text = gunzipSync(readFileSync(data("cluster.hostless-trace.gz"))).toString()
+      const trace = readTrace(text)
+      assert.deepEqual(trace, JSON.parse(text))
+      assert.deepEqual(trace!.lanes.toSorted(), ["Ada", "Bo"])
     })
   }
 
@@ -96,11 +105,4 @@ describe.each(releases())("data stored by %s", (release) => {
     test("its replay of a migrated match verifies with the same result", () =>
       verifies("migrated.json", data("migrated.hostless-replay"), ...bothVersions(head)))
   }
-
-  test("its trace opens with every entry", () => {
-    const text = gunzipSync(readFileSync(data("cluster.hostless-trace.gz"))).toString()
-    const trace = readTrace(text)
-    assert.deepEqual(trace, JSON.parse(text))
-    assert.deepEqual(trace!.lanes.toSorted(), ["Ada", "Bo"])
-  })
 })

@@ -1,7 +1,8 @@
 /** Reads a built checkout of hostless, and installs it in scratch projects. */
-import { mkdirSync, readdirSync, statSync, symlinkSync, writeFileSync } from "node:fs"
+import { existsSync, mkdirSync, readdirSync, statSync, symlinkSync, writeFileSync } from "node:fs"
 import { createRequire } from "node:module"
 import { join } from "node:path"
+import { fileURLToPath } from "node:url"
 
 /** The regular files below a directory, with forward slashes. */
 export const filesIn = (directory: string): ReadonlyArray<string> =>
@@ -23,6 +24,14 @@ export const install = (root: string, directory: string): string => {
     if (name !== "hostless" && !name.startsWith(".")) {
       symlinkSync(join(root, "node_modules", name), join(modules, name), "junction")
     }
+  }
+  // A release has no Effect 4 of its own.
+  if (!existsSync(join(modules, "effect4"))) {
+    symlinkSync(
+      fileURLToPath(new URL("../../node_modules/effect4", import.meta.url)),
+      join(modules, "effect4"),
+      "junction"
+    )
   }
   writeFileSync(join(directory, "package.json"), `{ "type": "module" }\n`)
   return directory

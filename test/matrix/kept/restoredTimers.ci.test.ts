@@ -3,6 +3,7 @@ import { assert, it } from "vitest"
 import { game, keepsDate, Schema } from "../../../src/entries/games.ts"
 import type { Way } from "../modes.ts"
 import { story } from "../ways.ts"
+import { backUp, restore } from "./backing.ts"
 import { asServers } from "./stage.ts"
 
 const minute = 60_000
@@ -43,7 +44,7 @@ it.each<[Way, number, ReadonlyArray<string>]>([
   await story(way, Auction, null, async (running, world) => {
     await (await running.join("Ada", { room: "vase" })).moves.open!()
     await world.sleep(500)
-    rooms = (await running.servers.operate("server", "backup", { after: null })).rooms
+    rooms = await backUp(running)
   }, options)
 
   await story(way, Auction, null, async (running, world) => {
@@ -51,7 +52,7 @@ it.each<[Way, number, ReadonlyArray<string>]>([
     await world.sleep(ageMs)
     await running.start("server")
     await running.settle()
-    await running.servers.operate("server", "restore", { rooms })
+    await restore(running, rooms)
     const ada = await running.join("Ada", { room: "vase", create: false })
     await ada.moves.look!()
     await world.sleep(110_000)

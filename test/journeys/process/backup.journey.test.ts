@@ -88,7 +88,7 @@ test("a backup holds the matches that a new version has given up, and keeps the 
 
   await servers.stop()
   await servers.start(3)
-  assert.match((await backup()).stdout, /kept as .*rooms\.backup\.v1.*includes 1 room that .* set aside/s)
+  assert.match((await backup()).stdout, /includes 1 room that .* set aside.*kept as .*rooms\.backup\.v1/s)
   await backup()
   assert.include(readFileSync(file, "utf8"), `"version":1,"id":"table"`)
   assert.equal(readFileSync(`${file}.v1`, "utf8"), complete)

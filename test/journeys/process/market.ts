@@ -66,7 +66,8 @@ export const market = async (storage: Storage) => {
   const project = projectWith({
     "game.mjs": rulesWith(),
     "both.mjs": serverFileWith(`guests: true, ${onAuth}`),
-    "guests.mjs": serverFileWith("guests: true")
+    "guests.mjs": serverFileWith("guests: true"),
+    "neither.mjs": serverFileWith("guests: false")
   }, "pg")
   const database = storage === "PostgreSQL" ? await postgres() : null
   const dataDir = temporaryDirectory()
@@ -88,7 +89,7 @@ export const market = async (storage: Storage) => {
   interface Start {
     readonly at?: number
     readonly command?: "serve" | "gateway"
-    readonly hooks?: "both" | "guests" | null
+    readonly hooks?: "both" | "guests" | "neither"
     readonly rules?: string
     readonly args?: ReadonlyArray<string>
   }
@@ -104,7 +105,7 @@ export const market = async (storage: Storage) => {
       `--ip=${addresses[at]}`,
       "--http-port=8080",
       ...command === "gateway" ? ["--peer", addresses[0]!] : [],
-      ...hooks === null ? [] : ["--server", join(project, `${hooks}.mjs`)],
+      `--server=${join(project, `${hooks}.mjs`)}`,
       ...place,
       ...args
     ], { ...relaxed(), ...env })

@@ -17,7 +17,9 @@ const win = async (servers: Market, account: string, room: string): Promise<void
 }
 
 describe.skipIf(!hasPostgres).each(storages)("%s (skipped without PostgreSQL)", (storage) => {
-  test("every restore conserves gold and swords, although backups are taken during trade and kills", async () => {
+  const inItsSuite = storage === "SQLite" ? test : slow(test)
+
+  inItsSuite("every restore conserves gold and swords, although backups are taken during trade and kills", async () => {
     const source = await market(storage)
     const count = storage === "SQLite" ? 1 : 2
     for (let at = 0; at < count; at++) await source.start({ at })
@@ -91,7 +93,7 @@ describe.skipIf(!hasPostgres).each(storages)("%s (skipped without PostgreSQL)", 
     const [replay] = await source.replaysOf("ada")
     await source.stop()
 
-    expect(await source.refusal({ hooks: null })).toMatch(
+    expect(await source.refusal({ hooks: "neither" })).toMatch(
       /served with guests and onAuth.*--server.*--without guests,onAuth/
     )
     expect(await source.refusal({ hooks: "guests", args: ["--without", "guests"] })).toMatch(/--without onAuth/)
@@ -108,9 +110,9 @@ describe.skipIf(!hasPostgres).each(storages)("%s (skipped without PostgreSQL)", 
     expect(await rehearse("replays: { keepMs: 1000, convert: { view: () => { throw new Error(\"old\") } } }"))
       .toMatchObject({ code: 1, stdout: expect.stringMatching(/2 replays from other versions, 0 .* and 2 would fail/) })
 
-    // The commands need no server file.
+    // The commands need no accounts.
     const file = join(temporaryDirectory(), "market.backup")
-    await source.start({ hooks: null, args: ["--without", "guests,onAuth"] })
+    await source.start({ hooks: "neither", args: ["--without", "guests,onAuth"] })
     await source.backend.erase("bo", { force: true })
     expect((await source.command("backup", file)).stdout).toMatch(/data of 1 player\.\nIt leaves out 1 replay\./)
     await source.stop()

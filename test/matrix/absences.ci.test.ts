@@ -1,4 +1,8 @@
-import { it } from "vitest"
 import { run, scenarios } from "./absences.ts"
+import { eachScenario } from "./inModes.ts"
 
-for (const scenario of scenarios) it(`Ada is away while ${scenario.title}: ${scenario.way}`, () => run(scenario))
+eachScenario(
+  scenarios,
+  (scenario) => `Ada is away while ${scenario.title}: ${scenario.way}`,
+  (scenario) => run(scenario)
+)

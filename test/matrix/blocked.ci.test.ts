@@ -3,6 +3,7 @@ import { Schema } from "effect"
 import { assert, it, vi } from "vitest"
 import { StateCheck } from "../../src/core/host/faults/StateCheck.ts"
 import { deploy, failures } from "./bugs.ts"
+import { inModes } from "./inModes.ts"
 import { movesOnly, movesWith, rulesFor, State } from "./ledger/game.ts"
 import { type Mode, modes } from "./modes.ts"
 import { audited, type Stage, story } from "./ways.ts"
@@ -30,7 +31,7 @@ const throwingOnce = (mode: Mode) => {
   })
 }
 
-it.each(
+inModes(it)(
   [
     ["servers", "State rejects", strict],
     ["quorum", "the rules cannot replay", throwing],
@@ -78,7 +79,7 @@ const poisons = {
   "does not match State": () => ({ version: 0.5 })
 }
 
-it.each(
+inModes(it)(
   [
     ["servers", "has the key __proto__"],
     ["LAN", "is too large"],

@@ -8,6 +8,7 @@ import { type AnyGame, race, raid } from "../browser/boardgame/games.ts"
 import type { World } from "../layers/tab/evenings/World.ts"
 import { slow } from "../setup/slow.ts"
 import type { Running } from "./harness/Running.ts"
+import { inModes } from "./inModes.ts"
 import { story } from "./ways.ts"
 
 beforeEach(() => void vi.spyOn(console, "error").mockImplementation(() => {}))
@@ -46,7 +47,7 @@ const stamped = (): AnyGame => {
   }
 }
 
-describe.each(["quorum", "runners", "tabs"] as const)("%s", (way) => {
+inModes(describe)(["quorum", "runners", "tabs"] as const)("%s", (way) => {
   test("clients keep their hands, log, chat and clock through the loss of the host", () =>
     story(way, fromBoardgameIO(stamped()), null, async (running, world) => {
       const { enter, until } = clientsOf(stamped, running, world)
@@ -176,7 +177,7 @@ const cues = (): AnyGame => ({
   playerView: ({ G }) => ({ hits: G.hits })
 })
 
-describe.each(["quorum", "runners", "tabs"] as const)("%s", (way) => {
+inModes(describe)(["quorum", "runners", "tabs"] as const)("%s", (way) => {
   test("clients get the state after every move of a burst, with its log entry", () =>
     story(way, fromBoardgameIO(cues()), null, async (running, world) => {
       const { enter, until } = clientsOf(cues, running, world)

@@ -20,7 +20,7 @@ const failOver = async ({ running }: Stage, room: string): Promise<void> => {
 }
 
 /** CI runs one mode of each engine, and the long suite the others. */
-export const inCi: ReadonlyArray<Way> = ["servers", "committed", "runners", "tabs"]
+export const inCi: ReadonlyArray<Way> = ["Raft", "committed", "runners", "tabs"]
 
 const among = (chosen: ReadonlyArray<Way>, possible: ReadonlyArray<Way>) =>
   possible.filter((way) => chosen.includes(way))

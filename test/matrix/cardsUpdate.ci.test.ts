@@ -6,6 +6,7 @@ import { newCards, oldCards } from "../games/form/cardsUpdate.ts"
 import type { World } from "../layers/tab/evenings/World.ts"
 import { formerGame } from "./formerGame.ts"
 import type { Running } from "./harness/Running.ts"
+import { inModes } from "./inModes.ts"
 import type { Way } from "./modes.ts"
 import { story } from "./ways.ts"
 
@@ -58,7 +59,7 @@ const reload = async (way: Way, running: Running, world: World): Promise<Array<G
 const pointsIn = ({ view }: Room) =>
   Object.fromEntries(Object.keys(view.players).map((seat) => [seat, view.players[seat].points]))
 
-describe.each(["servers", "runners", "tabs"] as const)("a match of the cards template of 0.5.0: %s", (way) => {
+inModes(describe)(["servers", "runners", "tabs"] as const)("a match of the cards template of 0.5.0: %s", (way) => {
   it("continues in mid-turn", () =>
     story(way, formerGame(oldCards), null, async (running, world) => {
       const old = await begin(running, world)

@@ -1,7 +1,8 @@
 import { describe, it } from "vitest"
 import { stories } from "./clocks.ts"
+import { inModes } from "./inModes.ts"
 
-describe.each(["servers", "runners"] as const)("%s", (way) => {
+inModes(describe)(["servers", "runners"] as const)("%s", (way) => {
   it.each(Object.entries(stories))("%s", (_, tell) => tell(way))
 })
 

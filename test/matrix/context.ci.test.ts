@@ -12,6 +12,7 @@ import type { World } from "../layers/tab/evenings/World.ts"
 import { formerGame } from "./formerGame.ts"
 import { failureOf } from "./guests.ts"
 import type { Running } from "./harness/Running.ts"
+import { inModes } from "./inModes.ts"
 import { devStory } from "./timeline/devServer.ts"
 import { story } from "./ways.ts"
 
@@ -32,7 +33,7 @@ const started = async (running: Running, world: World, options = {}): Promise<[P
 const near = (actual: number | null, expected: number, marginMs = 200): void =>
   assert(actual !== null && Math.abs(actual - expected) <= marginMs, `timer: ${actual} ms are left, not ${expected}`)
 
-describe.each(engines)("%s", (way) => {
+inModes(describe)(engines)("%s", (way) => {
   it("timers count down in an idle room, for a newcomer too, and survive a failover", () =>
     story(way, Dice, null, async (running, world) => {
       const [ada, bo] = await started(running, world)
@@ -215,7 +216,7 @@ it("a committed game draws Math.random from its log, and fails a move that reads
   })
 })
 
-it.each(["servers", "runners"] as const)("no client receives the private parts of the context: %s", (way) => {
+inModes(it)(["servers", "runners"] as const)("no client receives the private parts of the context: %s", (way) => {
   const draws = vi.spyOn(Draws.prototype, "below")
   onTestFinished(() => draws.mockRestore())
   const hooks = { onAuth: ({ token }) => ({ id: `account-of-${token}`, data: { purse: "private-purse" } }) }

@@ -1,6 +1,7 @@
 /** Runs the stories of `deployClients.ts`. */
 import { describe, it } from "vitest"
 import { type Scenario, tell } from "./deployClients.ts"
+import { inModes } from "./inModes.ts"
 import type { Way } from "./modes.ts"
 
 const ways: Record<Scenario["title"], ReadonlyArray<Way>> = {
@@ -15,5 +16,5 @@ const ways: Record<Scenario["title"], ReadonlyArray<Way>> = {
 }
 
 describe.each(Object.keys(ways) as Array<Scenario["title"]>)("%s", (title) => {
-  it.each(ways[title])("%s", (way) => tell({ title, way }))
+  inModes(it)(ways[title])("%s", (way) => tell({ title, way }))
 })

@@ -5,6 +5,7 @@ import { assert, it } from "vitest"
 import { type AnyGame, game, withoutDraft } from "../../src/entries/games.ts"
 import { rollOf, world as collections } from "../core/codec/worlds.ts"
 import { testSeed } from "../setup/chance.ts"
+import { inModes } from "./inModes.ts"
 import { story } from "./ways.ts"
 
 const history = [collections.make(rollOf(testSeed))]
@@ -37,7 +38,7 @@ const gameOf = (kind: keyof typeof members, changes: object = {}): AnyGame =>
     ...changes
   } as never)
 
-it.each(
+inModes(it)(
   [
     ["servers", "shared"],
     ["servers", "predicted"],

@@ -4,6 +4,7 @@ import { type AnyGame, type ContextGame, game, move, Schema } from "../../src/en
 import { testRoom } from "../../src/tools/testkit/index.ts"
 import { ada, bo, canSleep, check, dayMs, id, reasonOf, run, type State, type Steps } from "./backendGame.ts"
 import { contains } from "./backendTraces.ts"
+import { inModes } from "./inModes.ts"
 import { modes, type Way } from "./modes.ts"
 import { story } from "./ways.ts"
 
@@ -33,7 +34,7 @@ const chatFor = (way: Way): AnyGame =>
 
 const ways = ["servers", "Raft", "runners"] as const
 
-describe.each(ways)("%s:", (way) => {
+inModes(describe)(ways)("%s:", (way) => {
   it("a world whose other players are away needs force, and the account's own room does not", () =>
     run(way, {
       tell: async ({ items, rooms, running }) => {
@@ -80,7 +81,7 @@ describe.each(ways)("%s:", (way) => {
     }))
 })
 
-it.each(ways)(
+inModes(it)(ways)(
   "%s: a chat forgets the words of a player who has left",
   (way) =>
     story(way, chatFor(way), { onAuth: ({ token }) => ({ id: token! }) }, async (running, world) => {

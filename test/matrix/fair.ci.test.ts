@@ -1,5 +1,6 @@
 import { describe, it } from "vitest"
 import { everywhere, ofSpectators, onRunners, onServers, withAccounts, withFailingEffects } from "./fair.ts"
+import { inModes } from "./inModes.ts"
 
 describe.each(["runners", "tabs"] as const)("%s", (way) => {
   it.each(Object.entries({ ...everywhere, ...ofSpectators }))("%s", (_, tell) => tell(way))
@@ -10,7 +11,7 @@ describe("runners", () => {
   it.each(Object.entries(onRunners))("%s", (_, tell) => tell())
 })
 
-it.each([["runners", 1], ["servers", 4_000], ["committed", 1]] as const)(
+inModes(it)([["runners", 1], ["servers", 4_000], ["committed", 1]] as const)(
   "%s: one player's failing effects of length %i hold up nobody else",
   withFailingEffects
 )

@@ -1,5 +1,6 @@
 /** Runs a story for each cell of docs/features.md that promises a feature. */
 import { describe, it } from "vitest"
+import { rarely } from "../setup/slow.ts"
 import { cells } from "./cells.ts"
 import type { Way } from "./modes.ts"
 import { table } from "./page.ts"
@@ -18,7 +19,7 @@ const featuresOf = (column: string) =>
     feature as keyof typeof cells
   )
 
-describe.each(Object.entries(columns))("%s", (column, way) => {
+const storiesOf = (column: string, way: Way): void => {
   for (const feature of featuresOf(column)) {
     it(feature, () => cells[feature](way, []))
     // A committed game always uses Raft, so its peers are the same as its LAN.
@@ -26,4 +27,11 @@ describe.each(Object.entries(columns))("%s", (column, way) => {
       it(`${feature} in a committed game`, () => cells[feature](way, ["committed"]))
     }
   }
-})
+}
+
+for (const [column, way] of Object.entries(columns)) {
+  const define = () => describe(column, () => storiesOf(column, way))
+  // A broker changes only the links.
+  if (column === "Broker") rarely(define)
+  else define()
+}

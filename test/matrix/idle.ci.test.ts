@@ -1,4 +1,4 @@
-import { it } from "vitest"
 import { run, scenarios } from "./idle.ts"
+import { eachScenario } from "./inModes.ts"
 
-for (const scenario of scenarios("usual")) it(`${scenario.title}: ${scenario.way}`, () => run(scenario))
+eachScenario(scenarios("usual"), (scenario) => `${scenario.title}: ${scenario.way}`, (scenario) => run(scenario))

@@ -4,6 +4,7 @@ import { type AnyGame, game, move, Pong, Raftian } from "../../src/entries/games
 import { refuse, type ServerHooks } from "../../src/server/index.ts"
 import type { World } from "../layers/tab/evenings/World.ts"
 import type { Running } from "./harness/Running.ts"
+import { inModes } from "./inModes.ts"
 import { JsonClient, secret } from "./jsonClient.ts"
 import { modes, type Way } from "./modes.ts"
 import { story } from "./ways.ts"
@@ -60,7 +61,7 @@ const withClients = (
     }
   )
 
-describe.each(["servers", "runners"] as const)("%s", (way) => {
+inModes(describe)(["servers", "runners"] as const)("%s", (way) => {
   it("applies each action once and delivers each event once, through kills and lost connections", () =>
     withClients(way, async (open, running, world) => {
       const ada = await open({ name: "Ada", room: "table", patches: true }).joined()

@@ -1,9 +1,10 @@
 import { assert, it } from "vitest"
+import { inModes } from "./inModes.ts"
 import { audited } from "./ways.ts"
 
 const options = { nodes: ["A", "B", "gateway 1"], players: [] }
 
-it.each([["runners", "stop"], ["committed runners", "cut"]] as const)(
+inModes(it)([["runners", "stop"], ["committed runners", "cut"]] as const)(
   "seats outlast the only gateway for two minutes (%s, %s)",
   (way, how) =>
     audited(way, async ({ running, world }) => {

@@ -1,9 +1,10 @@
 /** Seats and the room limit follow one policy in every engine. */
 import { assert, it } from "vitest"
+import { inModes } from "./inModes.ts"
 import { modes, ways } from "./modes.ts"
 import { audited } from "./ways.ts"
 
-it.each(ways.filter((way) => modes[way].storage !== "none" && modes[way].engine !== "tabs"))(
+inModes(it)(ways.filter((way) => modes[way].storage !== "none" && modes[way].engine !== "tabs"))(
   "a player who returns late after a restart still has the seat: %s",
   (way) =>
     audited(way, async ({ ledger, running, world }) => {
@@ -19,7 +20,7 @@ it.each(ways.filter((way) => modes[way].storage !== "none" && modes[way].engine 
     }, { players: ["Ada", "Bo"] })
 )
 
-it.each(["servers", "Raft", "committed", "runners", "committed runners"] as const)(
+inModes(it)(["servers", "Raft", "committed", "runners", "committed runners"] as const)(
   "rooms that are asked for at once stay within --max-rooms: %s",
   (way) =>
     audited(way, async ({ mode, running }) => {

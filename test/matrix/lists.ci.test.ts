@@ -8,6 +8,7 @@ import type { Recording } from "../../src/protocol/Journal.ts"
 import { roomOf } from "../layers/host/backend/api/ids.ts"
 import { ada, run, shopFor } from "./backendGame.ts"
 import { Guests, withGuests } from "./guests.ts"
+import { inModes } from "./inModes.ts"
 import { story } from "./ways.ts"
 
 const numbers = (count: number): ReadonlyArray<number> => Array.from({ length: count }, (_, at) => at)
@@ -19,7 +20,7 @@ const count = game({
   moves: { add: (state) => state.count++ }
 })
 
-it.each(["servers", "runners"] as const)(
+inModes(it)(["servers", "runners"] as const)(
   "%s: a player's list has every room, the unfinished ones first",
   (way) =>
     withGuests(

@@ -6,6 +6,8 @@ export interface Mode {
   readonly hasMajority: boolean
   /** Where matches outlive their processes. A tab's disk is its browser's storage. */
   readonly storage: "none" | "disks" | "database"
+  /** Whether one server has the storage to itself, so that nobody takes over from it. */
+  readonly isAlone?: boolean
   readonly election?: "raft"
   readonly transport?: "broker"
   /** The ordering of the ledger's game. A story with a game of its own chooses for itself. */
@@ -15,6 +17,7 @@ export interface Mode {
 }
 
 const table = {
+  "embedded": { engine: "runners", hasMajority: true, storage: "database", isAlone: true },
   "LAN": { engine: "nodes", hasMajority: false, storage: "none" },
   "servers": { engine: "nodes", hasMajority: false, storage: "disks" },
   "broker": { engine: "nodes", hasMajority: false, storage: "disks", transport: "broker" },
@@ -31,4 +34,10 @@ export type Way = keyof typeof table
 
 export const modes: Readonly<Record<Way, Mode>> = table
 
-export const ways = Object.keys(modes) as ReadonlyArray<Way>
+export const allWays = Object.keys(modes) as ReadonlyArray<Way>
+
+/** The modes with several nodes. */
+export const ways = allWays.filter((way) => !modes[way].isAlone)
+
+/** The modes that people run most. The long suite has the others. */
+export const waysInCi: ReadonlyArray<Way> = ["embedded", "runners", "tabs", "LAN", "Raft", "committed"]

@@ -1,6 +1,6 @@
-/** Mutants that show that the ledger notices. `mutants.ci.test.ts` runs them on every commit. */
+/** Mutants that show that the ledger notices. `mutants.ci.test.ts` runs those of CI's modes on every commit. */
 import { edit, type Mutant } from "../mutation/Mutant.ts"
-import { ways } from "./modes.ts"
+import { allWays } from "./modes.ts"
 import type { Scenario } from "./stories.ts"
 
 /** Every engine acknowledges this one move, but does not apply it. */
@@ -13,7 +13,7 @@ const dropOneMove = edit(
 const bursts: Scenario = { way: "LAN", title: "bursts of legal and illegal moves meet a stall and a failover" }
 
 export const mutants: ReadonlyArray<Mutant<Scenario>> = [
-  ...ways.map((way): Mutant<Scenario> => ({
+  ...allWays.map((way): Mutant<Scenario> => ({
     lacks: `one acknowledged move (${way})`,
     edits: [dropOneMove],
     scenario: { way, title: "the host is killed and restarted" },

@@ -1,11 +1,12 @@
 /** Both sides of a partition open a room with the same name. */
 import { assert, it } from "vitest"
 import { emptyRoomMs } from "../../src/protocol/Limits.ts"
+import { inModes } from "./inModes.ts"
 import { rulesFor } from "./ledger/game.ts"
 import { modes } from "./modes.ts"
 import { story } from "./ways.ts"
 
-it.each(["LAN", "servers"] as const)(
+inModes(it)(["LAN", "servers"] as const)(
   "a player is told if the other side's room wins although it has ended (%s)",
   (way) =>
     story(way, rulesFor(modes[way]), { onEffect: () => {} }, async (running, world) => {

@@ -5,6 +5,7 @@ import { game, move, Schema } from "../../src/entries/games.ts"
 import { viewBytesMax } from "../../src/protocol/Limits.ts"
 import { bytesOf, Freshness, type Heavy, heavy } from "../layers/tab/light/heavy.ts"
 import type { Running } from "./harness/Running.ts"
+import { inModes } from "./inModes.ts"
 import { firstState, State, View } from "./ledger/game.ts"
 import { audited, story } from "./ways.ts"
 
@@ -18,7 +19,7 @@ const withReplicas = async (running: Running): Promise<Room> => {
   return ada
 }
 
-describe.each(["servers", "runners", "tabs"] as const)("%s", (way) => {
+inModes(describe)(["servers", "runners", "tabs"] as const)("%s", (way) => {
   it("a view of 300 KB arrives over 400 kbit/s within twice its transfer time, and shows its progress", () =>
     story(way, heavy(), null, async (running, world) => {
       const ada = await withReplicas(running)
@@ -72,7 +73,7 @@ const rules = {
   setup: () => ({ ...firstState(), padding })
 }
 
-it.each(["servers", "tabs"] as const)(
+inModes(it)(["servers", "tabs"] as const)(
   "a failover while the first view is arriving loses nothing (%s)",
   (way) =>
     audited(way, async ({ ledger, running, world }) => {

@@ -5,6 +5,7 @@ import type { ServerHooks } from "../../src/server/index.ts"
 import type { World } from "../layers/tab/evenings/World.ts"
 import { both, cells, draw, listen, ownOf, signIn, sleep, startMatch, until, viewOf, watchReplay } from "./cells.ts"
 import { type Feature, gameWith, type View } from "./game.ts"
+import { inModes } from "./inModes.ts"
 import { story } from "./ways.ts"
 
 const drawn = (room: Room) => room.frame().view as View
@@ -26,7 +27,7 @@ const playPredicted = async (world: World, note: number, player: Room, ...others
   assert.deepEqual(heard, heard.map(() => [`note ${note}`]))
 }
 
-describe.each(["servers", "runners", "tabs"] as const)("%s", (way) => {
+inModes(describe)(["servers", "runners", "tabs"] as const)("%s", (way) => {
   it("prediction and events follow a match into its rematch, also for a spectator", () =>
     story(way, gameWith(["matches", "prediction", "events"]), null, async (running, world) => {
       const [ada, bo] = await both(running)
@@ -100,7 +101,7 @@ describe.each(["servers", "runners", "tabs"] as const)("%s", (way) => {
   })
 })
 
-describe.each(["servers", "runners"] as const)("%s, with a server file", (way) => {
+inModes(describe)(["servers", "runners"] as const)("%s, with a server file", (way) => {
   it("one player starts a match, and a spectator and another player come once it has slept", () => {
     const game = gameWith(["matches", "sleeping"], { players: { min: 1, max: 2 }, lateJoin: true })
     return story(way, game, signIn, async (running, world) => {

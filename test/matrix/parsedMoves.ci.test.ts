@@ -5,6 +5,7 @@ import { z } from "zod"
 import { type GameRoom, simulateNetwork } from "../../src/browser/client/index.ts"
 import { game, move } from "../../src/entries/games.ts"
 import { failureOf } from "./guests.ts"
+import { inModes } from "./inModes.ts"
 import { JsonClient } from "./jsonClient.ts"
 import { devStory } from "./timeline/devServer.ts"
 import { story } from "./ways.ts"
@@ -23,7 +24,7 @@ const chat = (members: object = {}) =>
 
 type Page = GameRoom<ReturnType<typeof chat>>
 
-describe.each(["servers", "runners", "tabs", "committed"] as const)("%s", (way) => {
+inModes(describe)(["servers", "runners", "tabs", "committed"] as const)("%s", (way) => {
   it("every node applies the output, also after a failover", () =>
     story(way, chat(way === "committed" ? { ordering: "committed" } : {}), null, async (running, world) => {
       const [ada, bo] = [await running.join("Ada"), await running.join("Bo")] as [Page, Page]

@@ -3,6 +3,7 @@ import { Schema } from "effect"
 import { assert, describe, it } from "vitest"
 import type { Room } from "../../src/browser/client/index.ts"
 import { type AnyGame, game, move } from "../../src/entries/games.ts"
+import { inModes } from "./inModes.ts"
 import { modes, type Way } from "./modes.ts"
 import { story } from "./ways.ts"
 
@@ -24,7 +25,7 @@ const notesFor = (way: Way, rules: object): AnyGame =>
     ...rules
   } as never)
 
-describe.each(["servers", "Raft", "committed", "runners"] as const)("%s", (way) => {
+inModes(describe)(["servers", "Raft", "committed", "runners"] as const)("%s", (way) => {
   it.each(Object.entries(kinds))(
     "a page replaces a connection that is still open, %s",
     (_, rules) =>
@@ -43,7 +44,7 @@ describe.each(["servers", "Raft", "committed", "runners"] as const)("%s", (way) 
   )
 })
 
-describe.each(["tabs", "committed tabs"] as const)("%s", (way) => {
+inModes(describe)(["tabs", "committed tabs"] as const)("%s", (way) => {
   it.each(["Ada", "Bo"])(
     "%s's tab crashes, and returns before it is missed",
     (player) =>

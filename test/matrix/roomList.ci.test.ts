@@ -1,11 +1,12 @@
 import { assert, it } from "vitest"
 import { notebook } from "../layers/host/actions/notebook.ts"
+import { inModes } from "./inModes.ts"
 import { story } from "./ways.ts"
 
 const listOf = ({ rooms }) =>
   Object.fromEntries(rooms.filter(({ players }) => players > 0).map(({ id, players }) => [id, players]))
 
-it.each(["servers", "committed", "runners", "tabs"] as const)(
+inModes(it)(["servers", "committed", "runners", "tabs"] as const)(
   "the room list follows each client's choice, through a failover (%s)",
   (way) =>
     story(way, notebook(way === "committed" ? way : "tick"), null, async (running, world) => {

@@ -1,8 +1,9 @@
 import { describe, it } from "vitest"
+import { inModes } from "./inModes.ts"
 import { checkColumn } from "./returns.ts"
 import { stories } from "./seats.ts"
 
-describe.each(["servers", "committed", "runners"] as const)("%s", (way) => {
+inModes(describe)(["servers", "committed", "runners"] as const)("%s", (way) => {
   it.each(
     [
       "a phone that wakes leaves the seat to the laptop",
@@ -16,7 +17,7 @@ describe.each(["servers", "committed", "runners"] as const)("%s", (way) => {
   )("%s", (title) => stories[title](way))
 })
 
-it.each(["servers", "runners", "tabs"] as const)(
+inModes(it)(["servers", "runners", "tabs"] as const)(
   "a deadline waits for a pause, until the allowance is spent: %s",
   (way) => stories["a deadline waits for a pause, until the allowance is spent"](way)
 )

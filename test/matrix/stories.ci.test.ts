@@ -1,6 +1,7 @@
 import { describe, it } from "vitest"
+import { inModes } from "./inModes.ts"
 import { run, titles, waysOf } from "./stories.ts"
 
 describe.each(titles)("%s", (title) => {
-  it.each(waysOf(title))("%s", (way) => run({ way, title }))
+  inModes(it)(waysOf(title))("%s", (way) => run({ way, title }))
 })

@@ -3,7 +3,7 @@ import assert from "node:assert/strict"
 import type { Play } from "../mutation/Mutant.ts"
 import { rulesFor } from "./ledger/game.ts"
 import { entriesOf } from "./ledger/History.ts"
-import { type Mode, modes, type Way, ways } from "./modes.ts"
+import { allWays, type Mode, modes, type Way } from "./modes.ts"
 import { audited, type Options, type Story } from "./ways.ts"
 
 interface Listed extends Options {
@@ -13,14 +13,15 @@ interface Listed extends Options {
 }
 
 const hasStorage = ({ storage }: Mode): boolean => storage !== "none"
+const hasOthers = ({ isAlone }: Mode): boolean => !isAlone
 
 const table = {
   "the host is killed and restarted": {
-    tell: async ({ ledger, running }) => {
+    tell: async ({ ledger, mode, running }) => {
       await ledger.play()
       await ledger.during(async () => {
         const host = await running.killHost()
-        await ledger.play()
+        if (hasOthers(mode)) await ledger.play()
         await running.restart(host)
         await running.settle()
       })
@@ -28,6 +29,7 @@ const table = {
   },
 
   "a page reloads, and the host is stopped and later wiped, with two rooms in play": {
+    needs: hasOthers,
     tell: async ({ ledger, running }) => {
       await running.join("Di", { room: "den" })
       await running.settle()
@@ -43,6 +45,7 @@ const table = {
   },
 
   "the host is cut off, and the network heals": {
+    needs: hasOthers,
     tell: async ({ ledger, mode, running, world }) => {
       const bothPlay = !mode.hasMajority && mode.engine !== "tabs"
       await ledger.play()
@@ -101,6 +104,7 @@ const table = {
       // Otherwise a node would answer from what it has kept of the old reign. Tabs need the senders for an election.
       if (mode.engine !== "tabs") await world.sleep(1_000)
       running.heal()
+      if (!hasOthers(mode)) await running.start(host)
       for (const results of await Promise.all([...early, ...senders.map(burst)])) assert.deepEqual(results, expected)
     }
   },
@@ -135,7 +139,7 @@ export const stories: Readonly<Record<Title, Listed>> = table
 export const titles = Object.keys(table) as ReadonlyArray<Title>
 
 export const waysOf = (title: Title): ReadonlyArray<Way> =>
-  ways.filter((way) => stories[title].needs?.(modes[way]) !== false)
+  allWays.filter((way) => stories[title].needs?.(modes[way]) !== false)
 
 export interface Scenario {
   readonly way: Way

@@ -1,4 +1,4 @@
-import { it } from "vitest"
+import { eachScenario } from "./inModes.ts"
 import { run, scenarios } from "./syncStories.ts"
 
-for (const scenario of scenarios) it(Object.values(scenario).join(": "), () => run(scenario))
+eachScenario(scenarios, (scenario) => Object.values(scenario).join(": "), (scenario) => run(scenario))

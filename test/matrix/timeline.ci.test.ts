@@ -4,6 +4,7 @@ import assert from "node:assert/strict"
 import { describe, it } from "vitest"
 import type { Room } from "../../src/browser/client/index.ts"
 import { template } from "../setup/templates.ts"
+import { inModes } from "./inModes.ts"
 import { devStory, Inspector } from "./timeline/devServer.ts"
 import {
   committedNotes,
@@ -178,7 +179,7 @@ describe("a dev server of a committed game", () => {
   }
 })
 
-describe.each(["servers", "runners", "committed"] as const)("a failure on %s", (way) => {
+inModes(describe)(["servers", "runners", "committed"] as const)("a failure on %s", (way) => {
   it("is inspected there, and opened, fixed and played on at a dev server", async () => {
     let file = ""
     const game = way === "committed" ? committedNotes : notes

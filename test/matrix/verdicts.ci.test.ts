@@ -2,6 +2,7 @@
 import { assert, describe, it } from "vitest"
 import type { AnyGame } from "../../src/entries/games.ts"
 import { buggy, buggyPlay, empty, failures, found, statusIs } from "./bugs.ts"
+import { inModes } from "./inModes.ts"
 import { movesWith } from "./ledger/game.ts"
 import { audited, type Stage } from "./ways.ts"
 
@@ -24,7 +25,7 @@ const replayWith = async ({ running, world }: Stage, game: AnyGame): Promise<voi
   await running.start(...all)
 }
 
-describe.each(["committed", "committed tabs"] as const)("%s", (way) => {
+inModes(describe)(["committed", "committed tabs"] as const)("%s", (way) => {
   it.each(Object.entries(failures))(
     "during a rolling fix, a move that %s on the other nodes is kept",
     (_, fail) =>

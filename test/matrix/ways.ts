@@ -96,7 +96,10 @@ export const story = (
   options: Pick<Options, "limitMs" | "nodes" | "release" | "seed" | "trace"> = {}
 ): Promise<void> =>
   inWorld(options, async (world, logs) => {
-    const first = { nodes: undefined, runners: ["A", "B", "gateway 1"], tabs: ["Founder"] }[modes[way].engine]
+    const { engine, isAlone } = modes[way]
+    const first = isAlone
+      ? undefined
+      : { nodes: undefined, runners: ["A", "B", "gateway 1"], tabs: ["Founder"] }[engine]
     const release = { game, hooks, ...options.release }
     await tell(await launch(world, modes[way], release, options.nodes ?? first), world, logs)
   })

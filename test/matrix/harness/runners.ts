@@ -5,6 +5,7 @@ import { peerIdOf } from "../../../src/layers/node/virtual/VirtualNode.ts"
 import type { PeerId } from "../../../src/protocol/Ids.ts"
 import { ClusterStorage } from "../../../src/services/cluster/ClusterStorage.ts"
 import { VirtualDatabase } from "../../../src/tools/simulation/sharded/VirtualDatabase.ts"
+import type { Mode } from "../modes.ts"
 import { type Driver, isGateway } from "./Driver.ts"
 import { type Processes, settingsOf } from "./Processes.ts"
 
@@ -18,7 +19,7 @@ const exclusive = Layer.map((services: Context.Context<ClusterStorage>) =>
   Context.make(ClusterStorage, { ...Context.get(services, ClusterStorage), isExclusive: true })
 )
 
-export const runners = (processes: Processes): Driver => {
+export const runners = (processes: Processes, { isAlone }: Mode): Driver => {
   const { cuts, endpoints, freeze, isUp, join, lan, service, world } = processes
   const machines = new Map<string, Machine>()
   const machineOf = (node: string): Machine =>
@@ -34,7 +35,7 @@ export const runners = (processes: Processes): Driver => {
   cuts.listeners.add(applyCuts)
 
   return {
-    founders: ["A", "B", "C", "gateway 1", "gateway 2"],
+    founders: isAlone ? ["server"] : ["A", "B", "C", "gateway 1", "gateway 2"],
     isUp,
     join,
     service,

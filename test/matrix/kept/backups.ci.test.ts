@@ -4,6 +4,7 @@ import type { Room } from "../../../src/browser/client/index.ts"
 import * as RoomFile from "../../../src/layers/http/rooms/RoomFile.ts"
 import type { Definition } from "../../setup/definition.ts"
 import type { Running } from "../harness/Running.ts"
+import { inModes } from "../inModes.ts"
 import type { View } from "../ledger/game.ts"
 import type { Way } from "../modes.ts"
 import { story } from "../ways.ts"
@@ -28,7 +29,7 @@ const noticesOf = (room: Room): ReadonlyArray<unknown> => {
   return notices
 }
 
-it.each<[Way, Way, Definition]>([
+inModes(it)<[Way, Way, Definition]>([
   ["Raft", "runners", lasting],
   ["runners", "Raft", lasting],
   ["runners", "servers", {}],
@@ -128,7 +129,7 @@ it("a backup that will not fit is refused", () =>
     assert.deepEqual([await check(running, []), await check(running, [], { rooms: 100_000 })], ["fits", "limit"])
   }))
 
-it.each(["servers", "runners"] as const)("a restore never replaces another match (%s)", async (way) => {
+inModes(it)(["servers", "runners"] as const)("a restore never replaces another match (%s)", async (way) => {
   let rooms: ReadonlyArray<string> = []
   await story(way, gameOf(way), null, async (running) => {
     await play(running, "Ada", "table", "saved")
@@ -166,7 +167,7 @@ it("a snapshot closes by itself if its command has gone", () =>
     assert.match(await rooms().then(() => "read", String), /a minute without a request/)
   }, { nodes: ["A", "gateway 1"] }))
 
-it.each(["servers", "Raft", "runners"] as const)(
+inModes(it)(["servers", "Raft", "runners"] as const)(
   "backups share an origin until the disks are lost (%s)",
   (way) =>
     story(way, gameOf(way), null, async (running) => {

@@ -1,12 +1,13 @@
 /** In a game with a lifetime, a version without a migration keeps the names of unfinished matches closed. */
 import { assert, describe, it } from "vitest"
+import { inModes } from "../inModes.ts"
 import type { State } from "../ledger/game.ts"
 import { story } from "../ways.ts"
 import { asServers, gameOf, play, refusal, replaceAll } from "./stage.ts"
 
 const lifetime = { roomMs: 60_000 }
 
-describe.each(
+inModes(describe)(
   [["servers", "table", 8_000], ["Raft", "table", 0], ["servers", "main", 0], ["runners", "table", 8_000]] as const
 )("%s, in room %s after %i ms", (way, room, idleMs) => {
   const forgetful = gameOf(way, { lifetime, version: 2, migrations: {} })

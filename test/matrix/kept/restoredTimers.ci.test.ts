@@ -1,6 +1,7 @@
 /** A restore gives players two minutes to return, and moves no timer further than that needs. */
 import { assert, it } from "vitest"
 import { game, keepsDate, Schema } from "../../../src/entries/games.ts"
+import { inModes } from "../inModes.ts"
 import type { Way } from "../modes.ts"
 import { story } from "../ways.ts"
 import { backUp, restore } from "./backing.ts"
@@ -34,7 +35,7 @@ const Auction = game({
   }
 })
 
-it.each<[Way, number, ReadonlyArray<string>]>([
+inModes(it)<[Way, number, ReadonlyArray<string>]>([
   ["runners", 10 * day, ["dated", "sold"]],
   ["servers", 10 * day, ["dated", "sold"]],
   ["runners", 0, []]

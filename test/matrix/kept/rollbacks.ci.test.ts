@@ -2,6 +2,7 @@
 import { assert, it } from "vitest"
 import type { Withdrawal } from "../../../src/server/index.ts"
 import type { Running } from "../harness/Running.ts"
+import { inModes } from "../inModes.ts"
 import type { View } from "../ledger/game.ts"
 import { story } from "../ways.ts"
 import { asServers, gameOf, movesIn, play, refusal, replaceAll } from "./stage.ts"
@@ -12,7 +13,7 @@ const options = { release: asServers }
 const closedRooms = async (running: Running): Promise<string> =>
   (await Promise.all(running.nodes.map((node) => running.status(node)))).map((one) => one.closedRooms ?? "").join("")
 
-it.each([["servers", false], ["Raft", false], ["Raft", true], ["runners", true]] as const)(
+inModes(it)([["servers", false], ["Raft", false], ["Raft", true], ["runners", true]] as const)(
   "an older build keeps newer rooms closed, and serves the rest (%s, asleep: %s)",
   (way, sleeps) => {
     const rules = sleeps ? { lifetime: { roomMs: 45_000, seatMs: 40_000 } } : {}

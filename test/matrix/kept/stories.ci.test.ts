@@ -1,6 +1,7 @@
 import { describe, it } from "vitest"
+import { inModes } from "../inModes.ts"
 import { stories } from "./stories.ts"
 
-describe.each(["servers", "runners"] as const)("%s", (way) => {
+inModes(describe)(["servers", "runners"] as const)("%s", (way) => {
   it.each(Object.entries(stories))("%s", (_, tell) => tell(way))
 })

@@ -1,51 +1,97 @@
 #!/usr/bin/env node
-/**
- * `npm run test:long`. Runs the in-memory tests on all cores, and then the files that start processes, one at a time.
- * `--part memory` or `--part processes` runs one of the two. Other arguments, such as file names, go to Vitest.
- */
+/** `npm run test:long`. CONTRIBUTING.md describes the suite. */
 import { spawnSync } from "node:child_process"
+import { readFileSync, writeFileSync } from "node:fs"
 import { availableParallelism } from "node:os"
 import { join } from "node:path"
-import { filesWithSlowCases, longFiles, root, slowGroup, startsProcesses } from "./suites.js"
+import { parseArgs } from "node:util"
+import { filesWithSlowCases, longFiles, root, slowGroup, startsProcesses, tenthOf, tenths } from "./suites.js"
 
-/** Returns whether the tests passed. @param {ReadonlyArray<string>} args @param {string} name */
-const vitest = (args, name) => {
-  const { status } = spawnSync(
-    process.execPath,
-    [join(root, "node_modules/vitest/vitest.mjs"), "run", "--mode", "long", ...args],
-    { cwd: root, stdio: "inherit", env: { ...process.env, COUNTS: `test-results/counts.${name}` } }
-  )
-  if (status !== 0) process.exitCode = 1
-  return status === 0
-}
+const usage = `Usage: npm run test:long -- [--tenth N|next] [--part memory|processes|mutants] [--list]
+       npm run test:long -- FILE... [Vitest's options]
 
-const parts = [
-  {
-    name: "memory",
-    // Without isolation, a worker loads the source once instead of once for each file.
-    options: [`--maxWorkers=${availableParallelism()}`, "--no-isolate"],
-    includes: (/** @type {string} */ file) => !startsProcesses(file)
-  },
-  { name: "processes", options: [], includes: startsProcesses }
-]
+  --tenth  runs one tenth of the files and mutants. "next" follows the one in .ci/last-tenth, and records itself if it passes
+  --part   runs only the in-memory files, the files that start processes, or the mutants
+  --list   prints the files and mutants instead of running them`
 
-/** Returns a line for the summary. @param {typeof parts[number]} part */
-const run = ({ includes, name, options }) => {
+const record = join(root, ".ci/last-tenth")
+
+/** Returns whether it has passed. @param {string} script @param {ReadonlyArray<string>} args */
+const node = (script, args, env = {}) =>
+  spawnSync(process.execPath, [join(root, script), ...args], {
+    cwd: root,
+    stdio: "inherit",
+    env: { ...process.env, ...env }
+  })
+    .status === 0
+
+/** @param {ReadonlyArray<string>} args @param {string} name */
+const vitest = (args, name) =>
+  node("node_modules/vitest/vitest.mjs", ["run", "--mode", "long", ...args], { COUNTS: `test-results/counts.${name}` })
+
+/** @typedef {{ tenth: number | null, lists: boolean }} Choice */
+
+/**
+ * Runs the long files and the slow cases of other files.
+ * @param {string} name @param {ReadonlyArray<string>} options @param {(file: string) => boolean} includes
+ */
+const files = (name, options, includes) => (/** @type {Choice} */ { lists, tenth }) => {
+  /** @param {string} file */
+  const isChosen = (file) => (tenth === null || tenthOf(file) === tenth) && includes(file)
+  const long = longFiles().filter(isChosen)
+  const others = filesWithSlowCases().filter(isChosen)
+  if (lists) {
+    for (const file of [...long, ...others]) console.log(file)
+    return true
+  }
   const onlySlowCases = ["--testNamePattern", slowGroup.replace(/[()]/g, "\\$&")]
+  // Given no file, Vitest would run all.
   const results = [
-    vitest([...options, ...longFiles().filter(includes)], name),
-    vitest([...options, ...onlySlowCases, ...filesWithSlowCases().filter(includes)], `${name}-slow`)
+    long.length === 0 || vitest([...options, ...long], name),
+    others.length === 0 || vitest([...options, ...onlySlowCases, ...others], `${name}-slow`)
   ]
-  return `${name}: ${results.every(Boolean) ? "passed" : "FAILED"}`
+  return results.every(Boolean)
 }
 
-const args = process.argv.slice(2)
-const chosen = parts.filter(({ name }) => args.length === 0 || args.join(" ") === `--part ${name}`)
-if (chosen.length > 0) {
-  console.log(chosen.map(run).join("\n"))
-} else if (args.includes("--part")) {
-  console.error("--part takes memory or processes, and no other arguments.")
-  process.exitCode = 2
-} else {
-  vitest(args, "long")
+/** @type {Readonly<Record<string, (choice: Choice) => boolean>>} */
+const parts = {
+  // Without isolation, a worker loads the source once instead of once for each file.
+  memory: files("memory", [`--maxWorkers=${availableParallelism()}`, "--no-isolate"], (file) => !startsProcesses(file)),
+  processes: files("processes", [], startsProcesses),
+  mutants: ({ lists, tenth }) =>
+    node("node_modules/vite-node/dist/cli.mjs", [
+      "test/mutation/main.ts",
+      "--",
+      ...tenth === null ? [] : ["--tenth", `${tenth}`],
+      ...lists ? ["--list"] : []
+    ])
 }
+
+/** Returns the exit code. @param {Array<string>} args */
+const main = (args) => {
+  if (args.length > 0 && !/^--(?:tenth|part|list|help)\b/.test(String(args[0]))) return vitest(args, "long") ? 0 : 1
+  const { positionals, values: { help, list, part, tenth: given, ...unknown } } = parseArgs({
+    args,
+    strict: false,
+    options: { tenth: { type: "string" }, part: { type: "string" }, list: { type: "boolean" } }
+  })
+  const isNext = given === "next"
+  const tenth = given === undefined ? null : isNext ? Number(readFileSync(record, "utf8")) % tenths + 1 : Number(given)
+  const chosen = Object.entries(parts).filter(([name]) => part === undefined || name === part)
+  const isTenth = tenth === null || (Number.isInteger(tenth) && tenth >= 1 && tenth <= tenths && given !== true)
+  if (help || !isTenth || chosen.length === 0 || positionals.length + Object.keys(unknown).length > 0) {
+    console.error(usage)
+    return help ? 0 : 2
+  }
+  const results = chosen.map(([name, run]) => ({ name, hasPassed: run({ tenth, lists: list === true }) }))
+  const hasPassed = results.every((one) => one.hasPassed)
+  if (list) return hasPassed ? 0 : 1
+  for (const one of results) console.log(`${one.name}: ${one.hasPassed ? "passed" : "FAILED"}`)
+  if (hasPassed && isNext && part === undefined) {
+    writeFileSync(record, `${tenth}\n`)
+    console.log(`Tenth ${tenth} has passed. Commit .ci/last-tenth.`)
+  }
+  return hasPassed ? 0 : 1
+}
+
+process.exitCode = main(process.argv.slice(2))

@@ -1,4 +1,5 @@
 /** Which test files belong to which suite. CONTRIBUTING.md describes the suites. */
+import { hash } from "node:crypto"
 import { existsSync, readdirSync, readFileSync } from "node:fs"
 import { join, posix, resolve, sep } from "node:path"
 
@@ -45,7 +46,17 @@ export const longFiles = () => testFiles().filter((path) => suiteOf(path) === "l
 
 /** The files of other suites that have slow cases. */
 export const filesWithSlowCases = () =>
-  testFiles().filter((path) => !["long", "soak"].includes(suiteOf(path)) && read(path).includes("setup/slow"))
+  testFiles().filter((path) =>
+    !["long", "soak"].includes(suiteOf(path)) && /^import .* from ".*(?:setup\/slow|\/inModes)\.ts"$/m.test(read(path))
+  )
+
+export const tenths = 10
+
+/**
+ * The tenth of the long suite, from 1, that has this file or mutant. It depends only on the name, so a new file moves no other.
+ * @param {string} name
+ */
+export const tenthOf = (name) => hash("sha256", name, "buffer").readUInt32BE() % tenths + 1
 
 /** `*.soak.test.ts`, and the files that take a seed or a number of repetitions. */
 export const soakFiles = () =>

@@ -5,16 +5,19 @@ import { rmSync } from "node:fs"
 import { availableParallelism } from "node:os"
 import { join } from "node:path"
 import { parseArgs } from "node:util"
+import { tenthOf } from "../../.ci/suites.js"
 import { all } from "./all.ts"
 import { sourceDirectory, switchedSources } from "./switches.ts"
 import type { Verdict } from "./verdict.ts"
 import type { Task } from "./worker.ts"
 
-const usage = `Usage: npm run mutants -- [TEXT...] [--survey N] [--trace PREFIX] [--jobs N]
+const usage = `Usage: npm run mutants -- [TEXT...] [--tenth N] [--list] [--survey N] [--trace PREFIX] [--jobs N]
 
 Runs the mutants whose names contain one of the TEXTs, or all of them. A name starts with its suite:
 ${[...new Set(all.map(({ suite }) => suite))].join(", ")}.
 
+  --tenth N       only those in this tenth of the long suite
+  --list          prints their names instead of running them
   --survey N      runs N variations of each scenario and marks each: x caught, ? another finding, . no finding
   --trace PREFIX  writes the last runs to PREFIX.mutated.txt and PREFIX.unmutated.txt
   --jobs N        the number of worker processes (default: one for each core)`
@@ -25,6 +28,8 @@ const timeoutMs = 600_000
 const { positionals, values } = parseArgs({
   allowPositionals: true,
   options: {
+    tenth: { type: "string" },
+    list: { type: "boolean" },
     survey: { type: "string" },
     trace: { type: "string" },
     jobs: { type: "string", default: String(availableParallelism()) },
@@ -32,10 +37,16 @@ const { positionals, values } = parseArgs({
   }
 })
 const selected = all.filter(({ name }) => positionals.length === 0 || positionals.some((text) => name.includes(text)))
+  .filter(({ name }) => values.tenth === undefined || tenthOf(name) === Number(values.tenth))
 const counts = [values.jobs, values.survey ?? "1"]
 if (values.help || selected.length === 0 || !counts.every((count) => /^[1-9]\d*$/.test(count))) {
   console.log(selected.length === 0 ? `No mutant matches ${positionals.join(" or ")}.\n\n${usage}` : usage)
   process.exit(values.help ? 0 : 2)
+}
+
+if (values.list) {
+  await new Promise((done) => process.stdout.write(selected.map(({ name }) => `${name}\n`).join(""), done))
+  process.exit(0)
 }
 
 /** Below node_modules, where the bundle's imports resolve. */

@@ -6,6 +6,7 @@
 import type { PeerId } from "../../../protocol/Ids.ts"
 import type { Membership, PairMessage, WitnessRequest } from "../../../protocol/Pair.ts"
 import { equals, type ReignRef } from "../../../protocol/Reign.ts"
+import { Pace } from "./Pace.ts"
 
 /** What the node knows when a step is taken. */
 export interface Situation {
@@ -111,6 +112,7 @@ export class Member {
   private repeatedAtMs = -Infinity
   private told = { news: "", followers: new Set<PeerId>() }
   private readonly since = { hostless: new Since(), stuck: new Since(), lagging: new Since() }
+  private readonly pace: Pace
 
   /** `membership` is null if the node has never stored one. */
   constructor(
@@ -119,7 +121,9 @@ export class Member {
     private readonly nonce: () => string,
     /** A site that raises its timeouts for slow devices lengthens the waits for a live peer by this much. */
     private readonly slackMs: number
-  ) {}
+  ) {
+    this.pace = new Pace(slackMs)
+  }
 
   /** Whether this node may claim a reign, or keep the one that it has. */
   get mayHost(): boolean {
@@ -238,7 +242,8 @@ export class Member {
     const isLagging = !now.followers.includes(other) || (candidates.length > 0 && !candidates.includes(other))
     const laggingMs = this.since.lagging.lasted(isLagging, now.nowMs)
     const hasOtherWitness = now.witnesses.length > 0 && (witness === null || !now.witnesses.includes(witness))
-    return !now.isUp(other) || now.isUnfit(other) || laggingMs >= lagMs + this.slackMs || hasOtherWitness
+    return !now.isUp(other) || now.isUnfit(other) || laggingMs >= lagMs + this.slackMs || hasOtherWitness ||
+      this.pace.isSlow(other, candidates, now.mark, now.nowMs)
   }
 
   /** If both want to continue, a host has priority, and otherwise the inviter. */
@@ -264,6 +269,7 @@ export class Member {
 
   private pairUp(pair: Paired, reign: ReignRef, now: Situation): void {
     this.become(pair)
+    this.pace.reset()
     this.bond = { reign, secret: this.nonce(), registeredAtMs: now.nowMs, askedAtMs: null, isHosting: pair.isInviter }
     this.outputs.push({ _tag: "will", id: pair.id })
     this.tellWitness("register", pair, this.bond)
@@ -288,7 +294,8 @@ export class Member {
   }
 
   private invite(now: Situation): void {
-    const [other] = now.candidates()
+    const candidates = now.candidates()
+    const other = this.pace.rested(candidates, now.nowMs)[0] ?? candidates[0]
     if (other === undefined) return
     const [id, reign, witness] = [this.nonce(), now.reign!, now.witnesses[0] ?? null]
     const pair: Paired = { _tag: "paired", id, other, witness, isInviter: true }

@@ -31,34 +31,36 @@ it("a light client's checkpoints take a small share of a narrow link", () =>
     assert.isTrue(share > 0.08 && share < 0.3, `${share}`)
   }))
 
-it("a replica that falls behind loses its light clients, and then its role", () =>
-  inClassroom({ game: heavy(), replicas: 3, seed: 2 }, async (classroom) => {
-    const { world } = classroom
-    await classroom.join(7)
-    await world.sleep(10_000)
-    // The second replica is the partner, for which the host would wait.
-    const slow = classroom.replicas[2]!
-    while (!classroom.lights.some(({ room }) => room!.connection.servedBy === slow.room!.connection.node)) {
-      await classroom.join(1)
+it.each([["the partner", 1], ["another replica", 2]])(
+  "%s, on falling behind, loses its light clients and then its role",
+  (_, at) =>
+    inClassroom({ game: heavy(), replicas: 3, seed: 2 }, async (classroom) => {
+      const { world } = classroom
+      await classroom.join(7)
       await world.sleep(10_000)
-    }
-    const freshness = new Freshness(world)
-    const others = classroom.pupils.filter((one) => one !== slow).map(({ room }) => freshness.watch(room!))
-    slow.tab.narrow(50)
-    // 80 KB of events a second, which the views do not show.
-    for (let tenth = 0; tenth < 100; tenth++) {
-      for (let count = 0; count < 8; count++) {
-        void classroom.host!.room!.moves.note!({ note: 0, pad: "x".repeat(950) })
+      const slow = classroom.replicas[at]!
+      while (!classroom.lights.some(({ room }) => room!.connection.servedBy === slow.room!.connection.node)) {
+        await classroom.join(1)
+        await world.sleep(10_000)
       }
-      await world.sleep(100)
-      if (tenth === 60) others.forEach((reset) => reset())
-    }
-    assert.isBelow(Math.max(...others.map((worst) => worst().ageMs)), 500)
-    // The new plan arrives after the backlog, which its link needs about half a minute for.
-    await classroom.until("it is a light client", () => slow.role === "light", 40_000)
-    assert.isBelow(Math.max(...others.map((worst) => worst().ageMs)), 500)
-    assert.lengthOf(classroom.replicas, 3)
-  }))
+      const freshness = new Freshness(world)
+      const others = classroom.pupils.filter((one) => one !== slow).map(({ room }) => freshness.watch(room!))
+      slow.tab.narrow(50)
+      // 80 KB of events a second, which the views do not show.
+      for (let tenth = 0; tenth < 100; tenth++) {
+        for (let count = 0; count < 8; count++) {
+          void classroom.host!.room!.moves.note!({ note: 0, pad: "x".repeat(950) })
+        }
+        await world.sleep(100)
+        if (tenth === 60) others.forEach((reset) => reset())
+      }
+      assert.isBelow(Math.max(...others.map((worst) => worst().ageMs)), 500)
+      // The new plan arrives after the backlog, which its link needs about half a minute for.
+      await classroom.until("it is a light client", () => slow.role === "light", 40_000)
+      assert.isBelow(Math.max(...others.map((worst) => worst().ageMs)), 500)
+      assert.lengthOf(classroom.replicas, 3)
+    })
+)
 
 /** The `narrow` pupil acts only while it plays. The others also act during a failover. */
 const keepActing = async (classroom: Classroom, seconds: number, narrow: unknown) => {

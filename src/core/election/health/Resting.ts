@@ -15,7 +15,7 @@ const peersMin = 6
 const restingEvery = 20
 /** The number of heartbeat intervals after which the host, or a resting peer, counts as missed. */
 const hostHeartbeats = 2.5
-const peerHeartbeats = 1.5 * restingEvery
+export const peerHeartbeats = 1.5 * restingEvery
 
 /** Whether this node can do without frequent heartbeats from other followers. */
 export const mayRest = <P extends Linked>(state: State<P>, now: number): boolean => {

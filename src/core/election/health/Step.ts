@@ -174,7 +174,7 @@ const onHeard = <P extends Linked>(
   }
   if (heartbeat.number <= entry.heardNumber && !isTrueCount(entry, heartbeat.number)) return outputs ?? nothing
   // A congested path drops and skips heartbeats too, and a new link would only add to its queue.
-  const hasGaps = entry.rests || entry.flows || state.congestion?.get(from)?.isCongested === true
+  const hasGaps = entry.flows || state.congestion?.get(from)?.isCongested === true
   if (endsCut(entry, heartbeat) && !hasGaps) (outputs ??= []).push({ _tag: "renew", peerId: from })
   entry.heardNumber = heartbeat.number
   entry.heardNumberAt = now
@@ -212,11 +212,12 @@ const isTrueCount = <P extends Linked>(entry: Watched<P>, number: number): boole
 /**
  * Whether this heartbeat ends a network outage: many of the peer's heartbeats were lost, or its echo shows that many of
  * this node's were. A paused process does not count. If this node was paused, the echo stalls but does not jump. If the
- * peer was, it sent no stale echoes before the jump.
+ * peer was, it sent no stale echoes before the jump. A resting peer skips heartbeats, so its gap has to be longer.
  */
 const endsCut = <P extends Linked>(entry: Watched<P>, heartbeat: HeartbeatContent): boolean => {
-  const lost = entry.heardNumber > 0 && heartbeat.number - entry.heardNumber > cutBeats
-  const unheard = heartbeat.echo - entry.echoed > cutBeats && entry.unechoing >= cutBeats
+  const gapMax = cutBeats + (entry.rests ? Resting.peerHeartbeats : 0)
+  const lost = entry.heardNumber > 0 && heartbeat.number - entry.heardNumber > gapMax
+  const unheard = heartbeat.echo - entry.echoed > gapMax && entry.unechoing >= cutBeats
   entry.unechoing = heartbeat.echo > entry.echoed ? 0 : entry.unechoing + 1
   return lost || unheard
 }

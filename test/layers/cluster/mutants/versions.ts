@@ -86,7 +86,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   inStory(
     "storing a backend's change before its answer",
     "a command is not acknowledged before the storage has it",
-    ofRunner("Confirmations", "room.journal.kept >= seq", "true")
+    ofRunner("Confirmations", "() => room.journal.kept >= seq", "() => true")
   ),
   inStory(
     "checking the owner before a backend's read",

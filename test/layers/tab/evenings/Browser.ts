@@ -39,6 +39,12 @@ export class Browser {
     return all.filter(([, record]) => JSON.parse(record).isLeft !== true).map(([key]) => key)
   }
 
+  /** The ids of the pairs that this browser's tabs belong to. */
+  get pairs() {
+    const records = [...this.databases.values()].flatMap((store) => Effect.runSync(store.read("pair")))
+    return new Set(records.flatMap(([, record]) => (record as { id?: string }).id ?? []))
+  }
+
   /** As Safari does with a background tab. */
   closeDatabases() {
     this.connections.clear()

@@ -21,8 +21,8 @@ interface Record {
 export class Audit {
   finding: string | null = null
   private readonly risks = new Risks()
-  /** When a replica last crashed. */
-  private crashedAtMs = -Infinity
+  /** When the other member of each player's pair last crashed. */
+  private readonly bereftAtMs = new Map<Player, number>()
   private hostedAtMs = 0
   private readonly records = new Map<Player, Record>()
   private readonly firstShownMs = new Map<number, number>()
@@ -64,11 +64,12 @@ export class Audit {
   }
 
   /** Call this just before a tab crashes. */
-  crashing({ role }: Player) {
-    if (role !== "replica") return
-    const { nowMs } = this.classroom.world
-    if (nowMs - this.crashedAtMs < 1_000) this.risks.diedTogether()
-    this.crashedAtMs = nowMs
+  crashing(player: Player) {
+    const { awake, world: { nowMs } } = this.classroom
+    if (nowMs - (this.bereftAtMs.get(player) ?? -Infinity) < 1_000) this.risks.diedTogether()
+    const own = player.browser.pairs
+    const partner = awake.find((one) => one !== player && !one.browser.pairs.isDisjointFrom(own))
+    if (partner !== undefined) this.bereftAtMs.set(partner, nowMs)
   }
 
   /** Call this just before a tab closes, crashes or freezes. */

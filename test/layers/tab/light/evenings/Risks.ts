@@ -17,7 +17,7 @@ export class Risks {
     this.all.push({ fromMs: playedAtMs - tabs * turnMs, toMs: Infinity })
   }
 
-  /** Two replicas die together. If they were the pair, the last second of plain ticks may be lost, but no move. */
+  /** Both members of the pair die together. The last second of plain ticks may be lost, but no move. */
   diedTogether() {
     this.all.push({ fromMs: Infinity, toMs: Infinity })
   }

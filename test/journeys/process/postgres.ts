@@ -75,14 +75,17 @@ const bouncerAt = ["/usr/sbin/pgbouncer", "pgbouncer"].find((path) => spawnSync(
 
 export const hasPgBouncer = bouncerAt !== undefined
 
-/** Starts PgBouncer in transaction mode, with one connection to the server, and returns its URL. */
-export const pgBouncer = async ({ address, directory, url }: Awaited<ReturnType<typeof postgres>>): Promise<string> => {
+/** Starts PgBouncer in transaction mode, and returns its URL. All clients share `poolSize` connections to the server. */
+export const pgBouncer = async (
+  { address, directory, url }: Awaited<ReturnType<typeof postgres>>,
+  poolSize = 1
+): Promise<string> => {
   const [users, ini] = [join(directory, "users"), join(directory, "bouncer.ini")]
   writeFileSync(users, `"ada" "secret"\n`)
   writeFileSync(
     ini,
     `[databases]\npostgres = host=${address}\n[pgbouncer]\nlisten_addr = ${address}\nunix_socket_dir =\n`
-      + `auth_type = md5\nauth_file = ${users}\npool_mode = transaction\ndefault_pool_size = 1\n`
+      + `auth_type = md5\nauth_file = ${users}\npool_mode = transaction\ndefault_pool_size = ${poolSize}\n`
   )
   const bouncer = new Run([...asUser.length > 0 ? ["-u", "postgres"] : [], ini], {}, [bouncerAt!])
   await eventually("PgBouncer", async () => bouncer.stderr.includes("process up") || null)
@@ -110,12 +113,12 @@ const unusualSettings = {
 }
 
 /** A database on which nothing has its default, behind PgBouncer. `sql` runs on a direct connection with the defaults. */
-export const unusualPostgres = async () => {
+export const unusualPostgres = async (poolSize = 1) => {
   const database = await postgres()
   const sql = await session(database.url)
   await sql(`CREATE SCHEMA "Ada's \\ games"`)
   for (const [name, value] of Object.entries(unusualSettings)) {
     await sql(`ALTER DATABASE postgres SET ${name} = '${value}'`)
   }
-  return { url: await pgBouncer(database), sql }
+  return { url: await pgBouncer(database, poolSize), sql }
 }

@@ -232,7 +232,7 @@ for (
     ["PostgreSQL", inPostgres, hasPostgres],
     [
       "PostgreSQL with unusual settings, behind PgBouncer",
-      () => inPostgres(unusualPostgres),
+      () => inPostgres(() => unusualPostgres(2)),
       hasPostgres && hasPgBouncer
     ]
   ] as const
@@ -268,3 +268,14 @@ for (
     })
   })
 }
+
+it.skipIf(!hasPostgres || !hasPgBouncer)(
+  "a snapshot gives way if it would take a pooler's only connection",
+  async () => {
+    const storage = await open((await inPostgres(unusualPostgres)).layer)
+    const epoch = await takeOver(storage)
+    const { detail } = await run(Effect.flip(Effect.scoped(storage.snapshot)))
+    assert.match(detail, /pooler, give it one more connection/)
+    await run(storage.append(group, [rowOf("a", epoch, 1, true)]))
+  }
+)

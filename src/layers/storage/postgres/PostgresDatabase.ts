@@ -73,6 +73,8 @@ export type Database = Effect.Effect.Success<ReturnType<typeof make>>
 
 /** Longer than a runner keeps an unused snapshot. */
 const snapshotIdleMs = 120_000
+/** How long a snapshot may keep the runner's own queries waiting before it is given up. */
+const spareWithinMs = 1_000
 
 const undefinedTable = "42P01"
 
@@ -193,6 +195,11 @@ export const make = Effect.fnUntraced(function*(address: string, use: Use = "jou
     yield* attempt(() =>
       client.query(`BEGIN;${preambleOf({ kind: "snapshot", withinMs: snapshotIdleMs, searchPath })}`)
     )
+    yield* Effect.mapError(attempt(() => run("read", "SELECT 1", spareWithinMs)), ({ detail }) =>
+      refused(
+        `${detail} while the backup holds a connection, so the backup was given up to let play continue. `
+          + "If the servers connect through a pooler, give it one more connection."
+      ))
     return (text: string, values: ReadonlyArray<unknown>): Effect.Effect<Rows, ClusterStorageError> =>
       attempt(async () => (await client.query(text, [...values])).rows)
   })

@@ -70,6 +70,16 @@ export const Lock = Schema.Struct({
 })
 export type Lock = typeof Lock.Type
 
+/** How many backups each of the latest runner processes has taken, the most recent last. An older copy of the storage lacks some. */
+export const backupCountsMax = 32
+export const BackupCounts = Schema.Array(Schema.Struct({ process: Nonce, count: Count })).pipe(
+  Schema.maxItems(backupCountsMax)
+)
+export type BackupCounts = typeof BackupCounts.Type
+
+/** The backup that a restore has begun to put into the storage, named by its checksum. */
+export const Restore = Schema.Struct({ backup: Nonce, isDone: Schema.Boolean })
+
 export const Registry = Schema.Struct({
   /** The format of the registry and of its cluster's rows. Only a `join` raises it. */
   format: optional(Count),
@@ -81,6 +91,8 @@ export const Registry = Schema.Struct({
   id: optional(Nonce),
   /** The ways to sign in that its servers have had. Missing until a runner has reported its own. */
   signIns: optional(SignIns),
+  backups: optional(BackupCounts),
+  restore: optional(Restore),
   /** Grows by one with every change. */
   version: Count,
   /** The last member number that was assigned. */
@@ -125,8 +137,10 @@ export const Command = Schema.Union(
     // The ways to sign in that the runner has, and those that its operator has given up.
     signIns: optional(Schema.Struct({ has: SignIns, drops: SignIns }))
   }),
-  // A backup is about to be restored.
-  Schema.TaggedStruct("renew", { id: Nonce, signIns: SignIns }),
+  Schema.TaggedStruct("backed-up", { process: Nonce, count: Count }),
+  // A backup is about to be restored, and then has been.
+  Schema.TaggedStruct("renew", { id: Nonce, signIns: SignIns, backup: Nonce }),
+  Schema.TaggedStruct("filled", { backup: Nonce }),
   // `isUsed` also clears the member's `isUnused`. `waives` sets it, if that challenge is still open.
   Schema.TaggedStruct("say", {
     by: Count,

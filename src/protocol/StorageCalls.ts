@@ -3,6 +3,7 @@ import { Schema } from "effect"
 import { Nonce } from "./Handshake.ts"
 import { Count, PeerId } from "./Ids.ts"
 import { Restored } from "./Operation.ts"
+import { BackupCounts, Restore } from "./Registry.ts"
 import { SignIns, StoreName } from "./Stores.ts"
 
 /** Names an open snapshot, and the runner that holds it. */
@@ -37,8 +38,12 @@ export const StorageRequest = Schema.Union(
   Schema.TaggedStruct("close", { snapshot: SnapshotRef }),
   /** How long may an open snapshot keep deleted bytes in the storage's files? */
   Schema.TaggedStruct("held", {}),
-  /** Begins a restore: the storage gets a new id, and remembers the backup's ways to sign in. */
-  Schema.TaggedStruct("renew", { signIns: SignIns }),
+  /** What would a restore find here? */
+  Schema.TaggedStruct("target", {}),
+  /** Begins a restore: the storage gets a new id, and remembers the backup and its ways to sign in. */
+  Schema.TaggedStruct("renew", { signIns: SignIns, backup: Nonce }),
+  /** Ends a restore that has left nothing out. */
+  Schema.TaggedStruct("filled", { backup: Nonce }),
   /** Rooms go to their owners instead. */
   Schema.TaggedStruct("restore", { store: Schema.Literal("players", "replays"), lines: Schema.Array(Schema.String) }),
   Schema.TaggedStruct("guests", { account: Schema.String }),
@@ -49,16 +54,25 @@ export type StorageRequest = typeof StorageRequest.Type
 export const StorageAnswer = Schema.Union(
   /** Runners that report different placements may have missed a room that moved between them. Null if that does no harm. */
   Schema.TaggedStruct("flush", { placement: Schema.NullOr(Schema.String) }),
-  Schema.TaggedStruct("open", { snapshot: SnapshotRef, storage: Schema.String, signIns: SignIns }),
+  Schema.TaggedStruct("open", {
+    snapshot: SnapshotRef,
+    storage: Schema.String,
+    signIns: SignIns,
+    backups: BackupCounts,
+    isStopped: Schema.Boolean
+  }),
   /** `ofBytes` is the size of the whole page. A text says why the snapshot is no longer open. */
   Schema.TaggedStruct("page", {
     piece: Schema.Union(Schema.Struct({ bytes: Schema.Uint8ArrayFromSelf, ofBytes: Count }), Schema.String)
   }),
   Schema.TaggedStruct("close", {}),
   Schema.TaggedStruct("held", { forMs: Count }),
+  /** `player` is the account of any player who has data. */
+  Schema.TaggedStruct("target", { restore: Schema.NullOr(Restore), player: Schema.NullOr(Schema.String) }),
   Schema.TaggedStruct("renew", {}),
+  Schema.TaggedStruct("filled", {}),
   Schema.TaggedStruct("restore", RestoredPage.fields),
-  Schema.TaggedStruct("guests", { accounts: Schema.Array(Schema.String) }),
+  Schema.TaggedStruct("guests", { accounts: Schema.Array(Schema.String), isPlayer: Schema.Boolean }),
   Schema.TaggedStruct("erase", {})
 )
 export type StorageAnswer = typeof StorageAnswer.Type

@@ -4,7 +4,14 @@
  * released.
  */
 import type { Epoch } from "../../protocol/Ids.ts"
-import { type Command, type Lock, type Member, type Registry, shardCount } from "../../protocol/Registry.ts"
+import {
+  backupCountsMax,
+  type Command,
+  type Lock,
+  type Member,
+  type Registry,
+  shardCount
+} from "../../protocol/Registry.ts"
 import { membersMax, type ReignCause } from "../../protocol/Reign.ts"
 import { formats } from "../../protocol/StoredFormat.ts"
 import type { SignIn } from "../../protocol/Stores.ts"
@@ -135,16 +142,31 @@ const restored = (registry: Registry, { joined }: CommandOf<"restored">): Regist
     ? registry
     : { ...registry, members: registry.members.map((member) => ({ ...member, isUnused: true })) }
 
+const backedUp = (registry: Registry, { count, process }: CommandOf<"backed-up">): Registry => {
+  const { backups = [] } = registry
+  if (backups.some((one) => one.process === process && one.count >= count)) return registry
+  const others = backups.filter((one) => one.process !== process)
+  return { ...registry, backups: [...others, { process, count }].slice(-backupCountsMax) }
+}
+
+const renewed = (registry: Registry, { backup, id, signIns }: CommandOf<"renew">): Registry =>
+  registry.id === id
+    ? registry
+    : { ...registry, id, signIns: signInsWith(registry, signIns, []), restore: { backup, isDone: false } }
+
+const filled = (registry: Registry, { backup }: CommandOf<"filled">): Registry =>
+  registry.restore?.backup === backup && !registry.restore.isDone
+    ? { ...registry, restore: { backup, isDone: true } }
+    : registry
+
 const said = { known: { isKnown: true }, alive: { challenged: 0 }, draining: { isDraining: true } }
 
 const changed = (registry: Registry, command: Command): Registry => {
   if (command._tag === "join") return join(registry, command)
   if (command._tag === "restored") return restored(registry, command)
-  if (command._tag === "renew") {
-    return registry.id === command.id
-      ? registry
-      : { ...registry, id: command.id, signIns: signInsWith(registry, command.signIns, []) }
-  }
+  if (command._tag === "backed-up") return backedUp(registry, command)
+  if (command._tag === "renew") return renewed(registry, command)
+  if (command._tag === "filled") return filled(registry, command)
   const member = memberOf(registry, "whom" in command ? command.whom : command.by)
   if (member === undefined) return registry
   switch (command._tag) {

@@ -29,7 +29,7 @@ const stepRetries = {
 const erasure: RoomPortService["erasure"] = {
   goneWithinMs: 10_000,
   outOfReach: [
-    "PostgreSQL keeps deleted rows in its files until it reuses their space, and in its write-ahead log.",
+    "If the storage is PostgreSQL, it keeps deleted rows in its files until it reuses their space, and in its write-ahead log.",
     "A running version of the game that no migration connects to this one keeps its own rooms."
   ]
 }

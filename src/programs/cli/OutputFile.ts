@@ -30,7 +30,7 @@ export interface Kind {
   /** What the command writes, such as "a trace". */
   readonly kind: string
   /** The option that names the file. */
-  readonly option: string
+  readonly option?: string
   /** Whether a file that starts with these bytes is of that kind. */
   readonly startsLike: (start: Buffer) => boolean
 }
@@ -42,7 +42,11 @@ export const check = (path: string, { kind, option, startsLike }: Kind): Effect.
     Effect.flatMap((isSafe) =>
       isSafe
         ? Effect.void
-        : Effect.fail(`${path} already exists and is not ${kind}. Delete it, or choose another file with ${option}.`)
+        : Effect.fail(
+          `${path} already exists and is not ${kind}. Delete it, or choose another file${
+            option ? ` with ${option}` : ""
+          }.`
+        )
     )
   )
 

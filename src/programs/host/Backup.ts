@@ -44,19 +44,22 @@ const stopPlay = Effect.fnUntraced(function*(ask: Connection) {
 })
 
 /** Reads one snapshot into a file that has no name yet. */
-const download = Effect.fnUntraced(function*(ask: Connection, writer: BackupFile.Writer, isMove: boolean) {
+const download = Effect.fnUntraced(function*(ask: Connection, writer: BackupFile.Writer) {
   const show = yield* Progress.make
-  const { pages, ...source } = yield* BackupPages.open(ask, isMove ? "move" : "backup")
+  // A scheduled backup of stopped servers takes the replays too, because it may replace the file of the move.
+  const { isStopped, pages, ...source } = yield* BackupPages.open(ask, "backup")
   const header = yield* writer.begin({ ...source, atMs: yield* Clock.currentTimeMillis })
   const unreadable: Array<Unreadable> = []
   const leftOut: Record<LeftOut, number> = { replays: 0, expired: 0, discarded: 0 }
   let setAside = 0
+  let isWhole = true
   for (const store of storeNames) {
     yield* Stream.runForEach(
       pages(store),
       Effect.fnUntraced(function*(page) {
         yield* writer.add(page.lines)
         unreadable.push(...page.unreadable)
+        isWhole &&= page.unreadable.length === 0 || (store === "replays" && !isStopped)
         setAside += page.setAside
         for (const [what, count] of Object.entries(page.leftOut)) leftOut[what as LeftOut] += count
         if (page.next !== null && writer.counts[store] > 0) {
@@ -65,7 +68,7 @@ const download = Effect.fnUntraced(function*(ask: Connection, writer: BackupFile
       })
     )
   }
-  return { header, leftOut, setAside, unreadable }
+  return { header, isWhole, leftOut, setAside, unreadable }
 }, Effect.scoped)
 
 const save = Effect.fnUntraced(function*({ file, stop, ...given }: Command.Command.ParseConfig<typeof options>) {
@@ -73,7 +76,7 @@ const save = Effect.fnUntraced(function*({ file, stop, ...given }: Command.Comma
   const ask = yield* connect(given)
   const writer = yield* BackupFile.create(file)
   const hold: Hold = stop ? yield* stopPlay(ask) : () => Effect.void
-  const { header, ...found } = yield* download(ask, writer, stop).pipe(
+  const { header, isWhole, ...found } = yield* download(ask, writer).pipe(
     Effect.retry({ times: attemptsMax - 1, while: (error) => error instanceof BackupPages.SnapshotLost }),
     Effect.catchTag(
       "SnapshotLost",
@@ -83,8 +86,9 @@ const save = Effect.fnUntraced(function*({ file, stop, ...given }: Command.Comma
   )
   yield* hold("keep")
   // The earlier backup may hold the only copy of what this one lacks.
-  const path = found.unreadable.length > 0 && OutputFile.holdsData(file) ? `${file}.incomplete` : file
+  const path = !isWhole && OutputFile.holdsData(file) ? `${file}.incomplete` : file
   yield* writer.finish
+  if (!stop && (yield* EarlierBackups.isOvertaken(path, header))) return null
   const kept = yield* Effect.uninterruptible(Effect.zipLeft(EarlierBackups.makeWay(path, header), writer.rename(path)))
   yield* hold("finish")
   return { ...found, counts: writer.counts, kept, path }
@@ -92,6 +96,7 @@ const save = Effect.fnUntraced(function*({ file, stop, ...given }: Command.Comma
 
 const keptBecause: Readonly<Record<EarlierBackups.Kept["reason"], string>> = {
   storage: "The earlier backup is of another storage or release",
+  history: "The earlier backup may have play that this storage lacks, as if it came from an older copy",
   version: "The earlier backup is of other rules"
 }
 
@@ -102,7 +107,9 @@ const describeLeftOut = (leftOut: Readonly<Record<LeftOut, number>>): string =>
 
 export const command = Command.make("backup", options, (given) =>
   Effect.gen(function*() {
-    const { counts, kept, leftOut, path, setAside, unreadable } = yield* save(given)
+    const saved = yield* save(given)
+    if (saved === null) return yield* Console.log(`Saved nothing, because ${given.file} now holds a later backup.`)
+    const { counts, kept, leftOut, path, setAside, unreadable } = saved
     yield* Console.log(
       `Saved ${Progress.count(counts.rooms)} in ${path}. It contains hidden information and account ids.`
     )

@@ -9,7 +9,10 @@ import * as Progress from "./backend/Progress.ts"
 
 const options = {
   file: Args.withDescription(Args.text({ name: "file" }), "a file from \"hostless backup\""),
-  continues: flag("continue", "finishes a restore that was interrupted, and leaves the rooms that exist as they are"),
+  continues: flag(
+    "continue",
+    "finishes an interrupted restore of this file, and leaves the rooms that exist as they are"
+  ),
   url: target.url,
   token: target.token
 }
@@ -67,14 +70,23 @@ const roomProblems = {
   ended: "Not restored, because they have ended or been deleted on these servers"
 } as const
 
+const playerProblems = {
+  closed: "Restored but unreadable, until you deploy rules whose Saved and savedMigrations fit their data",
+  taken: "Not restored, because they have gained other data on these servers during the restore"
+} as const
+
+/** The results that another run with `--continue` may improve, once the game has been changed. */
+const deferred: ReadonlyArray<Restored> = ["set-aside", "unkept"]
+
 const reports: ByStore<(results: Results, file: string) => Effect.Effect<void>> = {
   players: Effect.fnUntraced(function*(results) {
-    const restored = results("restored").count + results("present").count
+    const restored = results("restored").count + results("present").count + results("closed").count
     if (restored > 0) yield* Console.log(`Restored the data of ${Progress.count(restored, "players")}.`)
-    const { count, ids } = results("taken")
-    if (count === 0) return
-    const some = `${Progress.count(count, "players")}, such as ${ids.map((id) => JSON.stringify(id)).join(", ")}`
-    yield* complain(`Not restored, because they already have other data on these servers: ${some}.`)
+    for (const [result, problem] of Object.entries(playerProblems)) {
+      const { count, ids } = results(result as Restored)
+      const some = `${Progress.count(count, "players")}, such as ${ids.map((id) => JSON.stringify(id)).join(", ")}`
+      if (count > 0) yield* complain(`${problem}: ${some}.`)
+    }
   }),
   replays: Effect.fnUntraced(function*(results) {
     const { count } = results("restored")
@@ -107,17 +119,21 @@ const restore = Effect.fnUntraced(
     const { counts: { players, rooms }, game, signIns = [], version } = backup
     const ask = yield* connect(given)
     const sample = Option.getOrElse(yield* Stream.runHead(pagesOf(backup, "rooms")), () => [])
-    const { lacks } = yield* Effect.mapError(
-      ask("restore-begin", { game, version, rooms, players, signIns, sample, continues }),
+    const { isDone, lacks } = yield* Effect.mapError(
+      ask("restore-begin", { backup: backup.id, game, version, rooms, players, signIns, sample, continues }),
       (problem) => `${problem} Nothing was changed.`
     )
+    if (isDone) return yield* Console.log(`${file} has already been restored into these servers. Nothing was changed.`)
+    let isComplete = true
     for (const store of storeNames) {
       const results = yield* Effect.mapError(
         restoreStore(ask, backup, store),
         (problem) => `${problem} The restore is incomplete. To finish it, run the command again with --continue.`
       )
       yield* reports[store](results, file)
+      isComplete &&= deferred.every((result) => results(result).count === 0)
     }
+    if (isComplete) yield* ask("restore-end", { backup: backup.id })
     if (lacks.length === 0) return
     yield* Console.log(
       `The backup's servers had ${lacks.join(" and ")}, which these lack. ` +

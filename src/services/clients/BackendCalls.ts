@@ -163,6 +163,8 @@ export interface Erasure {
     /** Why the call needs `force` for this room. */
     readonly needsForce: ReadonlyArray<"other-players" | "waiting-effects" | "unreadable">
   }>
+  /** Set if the storage has the account as a player, whose saved data, ratings and keys are deleted too. */
+  readonly isPlayer?: true
   /** When the bytes will have left every running node, in milliseconds since 1970. Null after a dry run. */
   readonly goneAtMs: number | null
   /** One sentence for each place where the account's data may remain. */

@@ -39,7 +39,7 @@ test.skipIf(!hasPostgres)("a game moves from the embedded storage to PostgreSQL 
 
   assert.include(await restore(file), { code: 0, stdout: `Restored 1 room from ${file}.\n` })
   const again = await run(["restore", file, "--continue", "--url", target.url], withToken)
-  assert.match(again.stdout, /Restored 0 rooms.*already had 1 room/s)
+  assert.match(again.stdout, /already been restored.*Nothing was changed/)
   const ada = await target.join("ada", "table", 1, browser)
   let notices = 0
   ada.onRollback(() => notices++)

@@ -1,5 +1,5 @@
 /** Rooms, players and replays are one storage: backups, moves and the checks at a start cover all three. */
-import { mkdirSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs"
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { assert, describe, expect, test } from "vitest"
 import { dice } from "../../layers/storage/journals.ts"
@@ -113,7 +113,8 @@ describe.skipIf(!hasPostgres).each(storages)("%s (skipped without PostgreSQL)", 
     // The commands need no accounts.
     const file = join(temporaryDirectory(), "market.backup")
     await source.start({ hooks: "neither", args: ["--without", "guests,onAuth"] })
-    await source.backend.erase("bo", { force: true })
+    expect(await source.backend.erase("nobody", { dryRun: true })).not.toHaveProperty("isPlayer")
+    expect(await source.backend.erase("bo", { force: true })).toMatchObject({ isPlayer: true })
     expect((await source.command("backup", file)).stdout).toMatch(/data of 1 player\.\nIt leaves out 1 replay\./)
     await source.stop()
 
@@ -130,6 +131,7 @@ describe.skipIf(!hasPostgres).each(storages)("%s (skipped without PostgreSQL)", 
     expect((await source.buyGem("ada", "early", shop)).status).toBe(200)
     expect((await source.command("backup", file, "--stop")).stdout).toMatch(/also has 1 replay\.\nPlay stays stopped/)
     expect(await (await source.buyGem("ada", "late", shop)).text()).toMatch(/stopped by "hostless backup --stop"/)
+    expect((await source.command("backup", file)).stdout, "a scheduled backup").toMatch(/also has 1 replay\.\n$/)
 
     const target = await market(storage === "SQLite" ? "PostgreSQL" : "SQLite")
     await target.start()
@@ -142,6 +144,10 @@ describe.skipIf(!hasPostgres).each(storages)("%s (skipped without PostgreSQL)", 
     })
     expect(await (await target.buyGem("ada", "early")).json()).toMatchObject({ saved: { gems: 1, wins: 1 } })
     expect(await target.replaysOf("ada")).toEqual([replay])
+    // Nothing but an interrupted restore may write into a storage that is in use.
+    await target.buyGem("ada", "since")
+    expect((await target.command("restore", kept!, "--continue")).stdout).toMatch(/already been restored/)
+    expect((await target.command("restore", file, "--continue")).stderr).toMatch(/nothing to continue/)
     // The restore has made it another storage, but only once.
     for (const _ of [1, 2]) await target.command("backup", file)
     expect(readdirSync(join(file, ".."))).toHaveLength(3)
@@ -203,4 +209,70 @@ slow(test)("a server that has lost its disk does not replace the good backup", a
   }
   const directory = join(file, "..")
   assert.sameMembers(readdirSync(directory).map((name) => readFileSync(join(directory, name), "utf8")), saved)
+})
+
+slow(test)("a server that returns with an older copy of its disk does not replace the newer backup", async () => {
+  const servers = await market("SQLite")
+  const [directory, copy] = [temporaryDirectory(), temporaryDirectory()]
+  const backUp = () => servers.command("backup", join(directory, "market.backup"))
+  await servers.start()
+  await backUp()
+  // Like a snapshot of the volume, while the same process goes on running.
+  servers.servers[0]!.signal("SIGSTOP")
+  cpSync(servers.dataDir, copy, { recursive: true, filter: (path) => !statSync(path).isSocket() })
+  servers.servers[0]!.signal("SIGCONT")
+  await servers.buyGem("ada", "one")
+  await backUp()
+  await servers.servers[0]!.kill()
+  await servers.start()
+  await backUp()
+  expect(readdirSync(directory)).toHaveLength(1)
+  await servers.servers[0]!.kill()
+
+  rmSync(servers.dataDir, { recursive: true })
+  cpSync(copy, servers.dataDir, { recursive: true })
+  await servers.start()
+  const [, kept] = /older copy.* kept as (.*)\.$/m.exec((await backUp()).stdout)!
+  expect(readFileSync(kept!, "utf8")).toContain("\"ada\"")
+  await backUp()
+  expect(readdirSync(directory)).toHaveLength(2)
+})
+
+slow(test)(
+  "a restore refuses servers with players' data, and names the players that the rules cannot read",
+  async () => {
+    const [source, used, changed] = [await market("SQLite"), await market("SQLite"), await market("SQLite")]
+    const file = join(temporaryDirectory(), "market.backup")
+    await source.start()
+    await source.buyGem("ada", "one")
+    await source.command("backup", file)
+    await source.stop()
+
+    await used.start()
+    await used.buyGem("ada", "early")
+    expect((await used.command("restore", file)).stderr).toMatch(/data of players, such as "ada".*Nothing was changed/)
+    await used.stop()
+
+    await changed.start({
+      rules: "Saved: Schema.Struct({ wins: Schema.Int, keys: Schema.Int }), savedDefaults: { wins: 0, keys: 0 }"
+    })
+    expect(await changed.command("restore", file))
+      .toMatchObject({ code: 1, stderr: expect.stringMatching(/Restored but unreadable.*1 player, such as "ada"/) })
+  }
+)
+
+slow(test)("a damaged file of replays is reported, and does not keep a backup from being renewed", async () => {
+  const servers = await market("SQLite")
+  const file = join(temporaryDirectory(), "market.backup")
+  await servers.start()
+  await win(servers, "ada", "first")
+  await servers.command("backup", file)
+  await servers.stop()
+  const replays = readdirSync(servers.dataDir).find((name) => name.endsWith(".replays"))!
+  writeFileSync(join(servers.dataDir, replays), Buffer.alloc(4_096, 1), { flag: "r+" })
+  await servers.start()
+  await servers.buyGem("bo", "one")
+  expect(await servers.command("backup", file))
+    .toMatchObject({ code: 1, stderr: expect.stringMatching(/holds only replays.*move it away/) })
+  expect(readFileSync(file, "utf8")).toContain("\"bo\"")
 })

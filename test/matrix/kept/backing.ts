@@ -37,6 +37,7 @@ export const beginRestore = (
   changes: Partial<RequestOf<"restore-begin">> = {}
 ): Promise<string> => {
   const request = {
+    backup: "0".repeat(32),
     game: "ledger",
     version: 1,
     rooms: sample.length,

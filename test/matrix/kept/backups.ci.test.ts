@@ -176,7 +176,7 @@ inModes(it)(["servers", "Raft", "runners"] as const)(
         await end()
         return origins
       }
-      await play(running, "Ada", "table", "move 1")
+      if (way !== "runners") await play(running, "Ada", "table", "move 1")
       const first = await originsNow()
       const { nodes } = running
       running.cutPower(...nodes)
@@ -185,7 +185,7 @@ inModes(it)(["servers", "Raft", "runners"] as const)(
       assert.isNotEmpty((await originsNow()).filter((one) => first.includes(one)))
 
       // The runners' database outlives their disks, but a restore renews its id.
-      if (way === "runners") assert.equal(await check(running, [], { continues: true }), "fits")
+      if (way === "runners") assert.equal(await check(running, []), "fits")
       else {
         running.wipe(...nodes)
         await running.start(...nodes)

@@ -92,7 +92,7 @@ const failed = (reason: RoomAnswerOf<"failed">["reason"], detail: string): RoomA
 /** Whether the call deletes or restores something. The sequencer refuses every other change while play is stopped. */
 const bypassesLog = (call: PortCall): boolean => {
   if (call._tag === "purge") return !call.isDryRun
-  if (call._tag === "storage") return ["renew", "restore", "erase"].includes(call.request._tag)
+  if (call._tag === "storage") return ["renew", "restore", "filled", "erase"].includes(call.request._tag)
   if (call._tag !== "operate") return false
   if (call.operation._tag !== "replays") return call.operation._tag === "restore"
   const { request } = call.operation

@@ -1,6 +1,6 @@
 /** A runner's answers to `protocol/StorageCalls`, and its part of `hostless backup --stop`. None needs a server file. */
 import { Clock, Effect } from "effect"
-import { placementOf } from "../../../core/cluster/Registry.ts"
+import { apply, placementOf } from "../../../core/cluster/Registry.ts"
 import { digest } from "../../../core/room/SeatTokens.ts"
 import { type BackupPage, emptyPage } from "../../../protocol/BackupCalls.ts"
 import type { OutcomeOf, Stop } from "../../../protocol/Operation.ts"
@@ -28,6 +28,7 @@ type Answered<A> = Effect.Effect<A, ClusterStorageError | RoomsError>
 
 /** Shorter than the time within which a call must be answered. */
 const flushWithinMs = 1_500
+const countWithinMs = 300
 const pieceBytes = 2 ** 20
 
 const unavailable = (detail: string): RoomsError => new RoomsError({ reason: "unavailable", detail })
@@ -92,6 +93,19 @@ export const make = Effect.fnUntraced(function*(context: RunnerContext, shards: 
       : yield* unavailable("Rooms are moving between the servers.")
   })
 
+  const process = nonce()
+  let count = 0
+  /** It follows the snapshot, so a copy of the storage that has this count has all that the backup has. */
+  const countBackup = Effect.suspend(() => {
+    const command = { _tag: "backed-up", process, count: ++count } as const
+    return storage.commit(command).pipe(
+      Effect.tap((registry) => known.learn(registry)),
+      Effect.timeout(countWithinMs),
+      // The backup goes ahead. At worst, the next one keeps its file.
+      Effect.orElseSucceed(() => apply(known.now, command))
+    )
+  })
+
   const open = Effect.gen(function*() {
     const { id, signIns = [] } = yield* storage.registry
     if (id === undefined) return yield* unavailable("This server has not joined its cluster yet.")
@@ -99,7 +113,9 @@ export const make = Effect.fnUntraced(function*(context: RunnerContext, shards: 
     if (snapshot === null) return yield* unavailable("Too many backups are running on this server.")
     // A dump of the database has the id too, but is another storage once it has been restored.
     const restoredAtMs = storage.rooms.restoredAtMs()
-    return { snapshot: { runner: peerId, id: snapshot }, storage: restoredAtMs ? `${id}-${restoredAtMs}` : id, signIns }
+    const { backups = [] } = yield* Effect.onInterrupt(countBackup, () => snapshots.close(snapshot))
+    const name = restoredAtMs ? `${id}-${restoredAtMs}` : id
+    return { snapshot: { runner: peerId, id: snapshot }, storage: name, signIns, backups, isStopped: stop.isOn }
   })
 
   const withTables = <A>(use: (tables: PlayerTables) => Answered<A>): Answered<A> =>
@@ -131,9 +147,16 @@ export const make = Effect.fnUntraced(function*(context: RunnerContext, shards: 
         return { _tag: "close" }
       case "held":
         return { _tag: "held", forMs: storage.isExclusive ? snapshots.heldForMs() : 0 }
+      case "target": {
+        const { restore = null } = yield* storage.registry
+        return { _tag: "target", restore, player: yield* ifAnyPlayers(null, (tables) => tables.anyWithData()) }
+      }
       case "renew":
-        known.learn(yield* storage.commit({ _tag: "renew", id: nonce(), signIns: request.signIns }))
+        known.learn(yield* storage.commit({ ...request, id: nonce() }))
         return { _tag: "renew" }
+      case "filled":
+        known.learn(yield* storage.commit(request))
+        return { _tag: "filled" }
       case "restore": {
         const { lines, store } = request
         const restoring = store === "players"
@@ -143,8 +166,11 @@ export const make = Effect.fnUntraced(function*(context: RunnerContext, shards: 
           : ReplayBackup.restore(replays, cluster, lines)
         return { _tag: "restore", ...yield* restoring }
       }
-      case "guests":
-        return { _tag: "guests", accounts: yield* ifAnyPlayers([], (tables) => tables.guestsOf(request.account)) }
+      case "guests": {
+        const [row] = yield* ifAnyPlayers([], (tables) => tables.byAccounts([request.account]))
+        const accounts = row === undefined ? [] : yield* withTables((tables) => tables.guestsOf(request.account))
+        return { _tag: "guests", accounts, isPlayer: row !== undefined }
+      }
       case "erase":
         yield* ifAnyPlayers(undefined, (tables) => tables.erase(request.account))
         return { _tag: "erase" }

@@ -1,5 +1,6 @@
 /** Finds out who a client or an HTTP request is: a guest, or the account that `onAuth` returns. */
 import { Data, Effect } from "effect"
+import { playStopped } from "../../../core/host/backend/PlayStop.ts"
 import { type Verified, verified } from "../../../core/host/SignIn.ts"
 import type { Source } from "../../../core/network/admission/Source.ts"
 import { isGuest } from "../../../core/room/SeatTokens.ts"
@@ -25,7 +26,9 @@ const obstacleOf = ({ detail, reason }: RoomsError): Obstacle =>
   reason === "limit"
     ? new Obstacle({ detail })
     : reason === "unavailable"
-    ? new Obstacle({ detail: "The server cannot reach its players' data now. Try again.", problem: detail })
+    ? detail.includes(playStopped)
+      ? new Obstacle({ detail: "Play is paused while the game moves to another server. Try again soon." })
+      : new Obstacle({ detail: "The server cannot reach its players' data now. Try again.", problem: detail })
     : new Obstacle({
       detail: "This version of the game cannot read your saved data. It has been kept.",
       problem: `Check Saved, savedMigrations, mergeSaved and leaderboards. ${detail}`

@@ -132,9 +132,13 @@ const refuseOtherCluster = Effect.fnUntraced(
   }
 )
 
+const unknownBoards = "?"
+
 /** Data that these rules cannot read is restored as it is, and gets its entries once they can. */
 const changeFor = ({ remembers: rules = noRules }: AnyGame, row: PlayerRow): Change =>
-  problemOf(rules, row) === null ? changeOf(rules, row, progressOf(row)) : { row: { ...row, boards: "?" }, scores: [] }
+  problemOf(rules, row) === null
+    ? changeOf(rules, row, progressOf(row))
+    : { row: { ...row, boards: unknownBoards }, scores: [] }
 
 /** Adds the players whose accounts have nothing saved here. A call that was interrupted can be repeated. */
 export const restore = Effect.fnUntraced(function*(
@@ -160,8 +164,10 @@ export const restore = Effect.fnUntraced(function*(
         others.push({ id: row.account, result: "taken" })
         groups.push(tables.forgettingKeys(row.player))
       } else {
-        groups.push(tables.replacing(yield* running("invalid", unreadable, () => changeFor(game, row))))
-        restored++
+        const change = yield* running("invalid", unreadable, () => changeFor(game, row))
+        groups.push(tables.replacing(change))
+        if (change.row.boards === unknownBoards) others.push({ id: row.account, result: "closed" })
+        else restored++
       }
     }
     yield* writeAll(tables, groups)

@@ -67,6 +67,7 @@ const Erasure: Schema.Schema<Calls.Erasure> = named(
       isKept: Schema.optionalWith(Schema.Literal(true), { exact: true }),
       needsForce: List(Schema.Literal("other-players", "waiting-effects", "unreadable"))
     })),
+    isPlayer: Schema.optionalWith(Schema.Literal(true), { exact: true }),
     goneAtMs: NullOr(Int),
     outOfReach: List(Text)
   })

@@ -112,11 +112,11 @@ export const begin = ({ game, port }: Backend, status: Effect.Effect<Status>): C
     if (port.storage === null) {
       // A peer without a host has not joined its cluster yet.
       yield* port.list({ after: null, limit: 1 })
-      return { ...own, origins: originsOf(yield* status), signIns: [], snapshot: null }
+      return { ...own, origins: originsOf(yield* status), signIns: [], backups: [], isStopped: false, snapshot: null }
     }
     yield* port.storage({ _tag: "flush" })
-    const { signIns, snapshot, storage } = yield* port.storage({ _tag: "open" })
-    return { ...own, origins: [storage], signIns, snapshot }
+    const { backups, isStopped, signIns, snapshot, storage } = yield* port.storage({ _tag: "open" })
+    return { ...own, origins: [storage], signIns, backups, isStopped, snapshot }
   }).pipe(audited("backup", null))
 
 export const page = (backend: Backend, { snapshot, ...request }: RequestOf<"backup">): Call<Answers["backup"]> => {

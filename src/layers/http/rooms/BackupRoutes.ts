@@ -34,6 +34,7 @@ export const make: Effect.Effect<OtherCalls, never, CurrentGame | NodeStatus> = 
     "stop": (request) => port.operate({ _tag: "stop", ...request }),
     "restore-begin": (request) => Restoring.begin(backend, request, signIns),
     "restore": (request) => Restoring.page(backend, request),
+    "restore-end": ({ backup }) => port.storage?.({ _tag: "filled", backup }) ?? Effect.succeed({}),
     "discarded": ({ after }) => port.operate({ _tag: "discarded", after }),
     "recover": ({ id, key }) => recover(backend, key, id),
     "replays": ({ query }) => port.operate({ _tag: "replays", request: { _tag: "operator", query } })

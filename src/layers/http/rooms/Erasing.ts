@@ -125,6 +125,7 @@ export const erase = (
   Effect.gen(function*() {
     const { port } = backend
     const ids = [account, ...yield* playersOf(backend)?.guestsOf(account) ?? Effect.succeed([])]
+    const isPlayer = port.storage !== null && (yield* port.storage({ _tag: "guests", account })).isPlayer
     const seats = (yield* Effect.forEach(ids, (id) => roomsOf(backend, id))).flat()
     const found = [...new Map(seats.map((one) => [one.found.room, one.found])).values()]
     const kept = seats.filter((one) => one.found.isKept)
@@ -144,6 +145,7 @@ export const erase = (
     const ended = Array.from(past, (room): Candidate => ({ room, status: "ended", needsForce: [] }))
     return {
       rooms: [...found, ...ended].map(({ room, ...rest }) => ({ id: idOfRoom(room), ...rest })),
+      ...isPlayer && { isPlayer },
       goneAtMs: dryRun ? null : yield* goneAtMs(backend),
       outOfReach: [...port.erasure.outOfReach, ...alwaysOutOfReach, ...kept.length > 0 ? [inKeptRooms] : []]
     }

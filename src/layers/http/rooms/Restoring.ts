@@ -54,6 +54,14 @@ const firstUsed = Effect.fnUntraced(function*(backend: Backend) {
   return null
 })
 
+const obstacleOf = (backend: Backend, player: string | null): Call<string | null> =>
+  Effect.map(firstUsed(backend), (room) =>
+    room !== null
+      ? `rooms, such as "${idOfRoom(room)}"`
+      : player === null
+      ? null
+      : `the data of players, such as ${JSON.stringify(player)}`)
+
 const gameProblem = (game: AnyGame, { game: name, version }: RequestOf<"restore-begin">): string | null =>
   name !== game.name
     ? `The backup holds rooms of ${name}, but this server runs ${game.name}.`
@@ -81,7 +89,7 @@ export const begin = (
 ): Call<Answers["restore-begin"]> =>
   Effect.gen(function*() {
     const { game, players, port } = backend
-    const { signIns } = request
+    const { backup, signIns } = request
     const refuse = (reason: RoomsError["reason"], detail: string) => new RoomsError({ reason, detail })
     const problem = gameProblem(game, request) ?? rulesProblem(game, yield* statesIn(game, request.sample))
     if (problem !== null) return yield* refuse("invalid", problem)
@@ -91,16 +99,28 @@ export const begin = (
       return yield* refuse("limit", `${limit} Raise --max-rooms, or use --storage.`)
     }
     if (request.players > 0 && (port.storage ?? players) === null) return yield* noPlayers
-    const used = request.continues ? null : yield* firstUsed(backend)
-    if (used !== null) {
+    const lacks = signIns.filter((one) => !own.includes(one))
+    const target = port.storage && (yield* port.storage({ _tag: "target" }))
+    // Peers do not remember a restore, and have no players that continuing one could bring back.
+    const earlier = target === null ? { isDone: false } : target.restore?.backup === backup ? target.restore : null
+    if (request.continues && earlier?.isDone) return { lacks, isDone: true }
+    const obstacle = request.continues && earlier !== null
+      ? null
+      : yield* obstacleOf(backend, request.players > 0 ? target?.player ?? null : null)
+    if (obstacle !== null) {
+      const advice = earlier?.isDone === false
+        ? " To finish a restore that was interrupted, add --continue."
+        : request.continues
+        ? " No restore of this file was interrupted here, so there is nothing to continue."
+        : ""
       return yield* refuse(
         "conflict",
-        `These servers already have rooms, such as "${idOfRoom(used)}". Restore into an empty installation, ` +
-          "on a port that players do not use yet. To finish a restore that was interrupted, add --continue."
+        `These servers already have ${obstacle}. Restore into an empty installation, on a port that neither players nor ` +
+          `your backend use yet.${advice}`
       )
     }
-    if (port.storage !== null) yield* port.storage({ _tag: "renew", signIns })
-    return { lacks: signIns.filter((one) => !own.includes(one)) }
+    if (port.storage !== null) yield* port.storage({ _tag: "renew", signIns, backup })
+    return { lacks, isDone: false }
   })
 
 /** Matches with one name are restored in the backup's order, which gives the name to the one that had it. */

@@ -80,6 +80,14 @@ export class PlayerTables {
     return Effect.map(this.select(sql`player = ${player} AND cluster = ${this.cluster}`), ([row]) => row)
   }
 
+  /** The account of any player who has saved data or a rating. */
+  anyWithData(): Stored<string | null> {
+    return Effect.map(
+      this.select(sql`cluster = ${this.cluster} AND (saved IS NOT NULL OR mu IS NOT NULL) LIMIT 1`),
+      ([row]) => row?.account ?? null
+    )
+  }
+
   /** The guests who have signed in to this account. */
   guestsOf(account: string): Stored<ReadonlyArray<string>> {
     return Effect.map(

@@ -13,7 +13,10 @@ export class Loss extends Refusal {
 
 export class Damage extends Refusal {
   constructor(file: string, readonly finding: string) {
-    super(`${file} is damaged: ${finding}. Restore it from a backup.`)
+    const advice = file.endsWith(".replays")
+      ? "It holds only replays. To continue without them, stop the server and move it away, with its -wal file."
+      : "Restore it from a backup."
+    super(`${file} is damaged: ${finding}. ${advice}`)
   }
 }
 

@@ -11,6 +11,7 @@ import { withKeysApart } from "../../../layers/host/players/PlayerLines.ts"
 import { syncDirectory } from "../../../layers/network/identity/WholeFile.ts"
 import { Count, Name } from "../../../protocol/Ids.ts"
 import { optional } from "../../../protocol/Optional.ts"
+import { BackupCounts } from "../../../protocol/Registry.ts"
 import { formatOfJson, tooNew } from "../../../protocol/StoredFormat.ts"
 import { type ByStore, isEntry, SignIns, type StoreName, storeOf } from "../../../protocol/Stores.ts"
 
@@ -24,9 +25,10 @@ const Header = Schema.Struct({
   game: Name,
   version: Count,
   atMs: Count,
-  /** See `protocol/BackupCalls`. Both are missing before format 3. */
+  /** See `protocol/BackupCalls`. They are missing before format 3. */
   origins: optional(Schema.Array(Schema.String)),
-  signIns: optional(SignIns)
+  signIns: optional(SignIns),
+  backups: optional(BackupCounts)
 })
 export type Header = typeof Header.Type
 const Trailer = Schema.Struct({ rooms: Count, sha256: Schema.String })
@@ -100,6 +102,8 @@ export const create = Effect.fnUntraced(function*(path: string): Effect.fn.Retur
 
 export interface Backup extends Header {
   readonly counts: ByStore<number>
+  /** The first half of its checksum. */
+  readonly id: string
   /** One store's lines, in the present format. */
   readonly lines: (store: StoreName) => Stream.Stream<string, string>
 }
@@ -147,7 +151,7 @@ const verify = async (file: FileHandle): Promise<Omit<Backup, "lines"> | string>
   }
   if (header === null || trailer === null) return "is incomplete: its end is missing."
   const isIntact = trailer.sha256 === hash.digest("hex") && trailer.rooms === counts.rooms
-  return isIntact ? { ...header, counts } : "is damaged: its checksum does not match."
+  return isIntact ? { ...header, counts, id: trailer.sha256.slice(0, 32) } : "is damaged: its checksum does not match."
 }
 
 /** Null if the file's header is damaged, or is from a later release. */

@@ -25,11 +25,12 @@ export const pagesOf = <E>(
 
 /** A server that does not get the request to close the snapshot closes it after a minute. */
 export const open = Effect.fnUntraced(
-  function*(ask: Connection, purpose: Purpose): Effect.fn.Return<Source, string, Scope.Scope> {
+  function*(ask: Connection, wanted: Exclude<Purpose, "move">): Effect.fn.Return<Source, string, Scope.Scope> {
     const { snapshot, ...source } = yield* ask("backup-begin", {})
     yield* Effect.addFinalizer(() =>
       Effect.ignore(Effect.timeout(Effect.interruptible(ask("backup-end", { snapshot })), closeWithinMs))
     )
+    const purpose = wanted === "backup" && source.isStopped ? "move" : wanted
     const pages: Source["pages"] = (store) =>
       pagesOf((after) =>
         Effect.flatMap(

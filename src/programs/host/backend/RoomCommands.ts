@@ -81,10 +81,10 @@ const erasedColumns: ReadonlyArray<Table.Column<Erasure["rooms"][number]>> = [
   { title: "needs --force", cell: ({ needsForce }) => needsForce.join(", ").replaceAll("-", " ") }
 ]
 
-const erasureText = ({ goneAtMs, outOfReach, rooms }: Erasure): string => {
+const erasureText = ({ goneAtMs, isPlayer, outOfReach, rooms }: Erasure): string => {
   const kept = rooms.filter(({ isKept }) => isKept).map(({ id }) => id)
   const deleted = rooms.length - kept.length
-  const count = `${deleted} ${deleted === 1 ? "room" : "rooms"}`
+  const count = `${deleted} ${deleted === 1 ? "room" : "rooms"}${isPlayer ? " and the player's data" : ""}`
   return [
     ...Table.format(erasedColumns, rooms, Ink.ofOutput()),
     goneAtMs === null

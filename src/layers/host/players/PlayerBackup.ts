@@ -8,7 +8,7 @@ import { RoomsError } from "../../../services/clients/RoomsError.ts"
 import type { ClusterStorageError, PlayerReader } from "../../../services/cluster/ClusterStorage.ts"
 import { valuesMax } from "../../../services/storage/PlayerDatabase.ts"
 import { type Change, columns, type PlayerRow, type PlayerTables } from "../../storage/players/PlayerTables.ts"
-import { keyLength, type Keys, keysLineOf, keysPerLine, lineIn, playerLineOf } from "./PlayerLines.ts"
+import { type Keys, keysLineOf, keysPerLine, lineIn, playerLineOf } from "./PlayerLines.ts"
 import { changeOf, noRules, problemOf, progressOf, running } from "./PlayerRows.ts"
 
 type Stored<A> = Effect.Effect<A, ClusterStorageError>
@@ -85,14 +85,11 @@ export const page = (reader: PlayerReader, cluster: string, { after, purpose }: 
   }))
 }
 
-/** One statement with one value for all keys, which all have the same length. */
 const recording = ({ keys, player, refusal }: Keys): Statement => {
-  const positions = sql`WITH RECURSIVE at (n) AS (SELECT 0 UNION ALL SELECT n + 1 FROM at WHERE n + 1 < ${keys.length})`
-  const key = sql`substr(${keys.join("")}, n * ${keyLength} + 1, ${keyLength})`
   const insertion = refusal === undefined
-    ? sql`INSERT INTO hostless_settled SELECT ${player}, ${key}`
-    : sql`INSERT INTO hostless_refused SELECT ${player}, ${key}, ${refusal}`
-  return sql`${positions} ${insertion} FROM at WHERE true ON CONFLICT DO NOTHING`
+    ? sql`INSERT INTO hostless_settled SELECT ${player}, column1`
+    : sql`INSERT INTO hostless_refused SELECT ${player}, column1, ${refusal}`
+  return sql`${insertion} FROM (VALUES (${joined(keys, "), (")})) AS keys WHERE true ON CONFLICT DO NOTHING`
 }
 
 /** Each group of statements stays within one transaction. */

@@ -20,7 +20,8 @@ it("every long file and every file with slow cases is in exactly one tenth", asy
   }
   assert.deepEqual(found.sort(), [...longFiles(), ...filesWithSlowCases()].sort())
   const definesSlowCases = (file: string) => /\b(?:slow|rarely|inModes|eachScenario)\(/.test(readFileSync(file, "utf8"))
-  const others = testFiles().filter((file) => !/\.(?:long|soak)\.|tenths/.test(file))
+  // These two only quote such calls.
+  const others = testFiles().filter((file) => !/\.(?:long|soak)\.|\/(?:tenths\.ci|findings)\.test/.test(file))
   assert.includeMembers(found, others.filter(definesSlowCases))
 })
 

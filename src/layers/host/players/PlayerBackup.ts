@@ -8,7 +8,7 @@ import { RoomsError } from "../../../services/clients/RoomsError.ts"
 import type { ClusterStorageError, PlayerReader } from "../../../services/cluster/ClusterStorage.ts"
 import { valuesMax } from "../../../services/storage/PlayerDatabase.ts"
 import { type Change, columns, type PlayerRow, type PlayerTables } from "../../storage/players/PlayerTables.ts"
-import { type Keys, keysLineOf, keysPerLine, lineIn, playerLineOf } from "./PlayerLines.ts"
+import { keyLength, type Keys, keysLineOf, keysPerLine, lineIn, playerLineOf } from "./PlayerLines.ts"
 import { changeOf, noRules, problemOf, progressOf, running } from "./PlayerRows.ts"
 
 type Stored<A> = Effect.Effect<A, ClusterStorageError>
@@ -85,11 +85,19 @@ export const page = (reader: PlayerReader, cluster: string, { after, purpose }: 
   }))
 }
 
+/** Keys travel in runs, because PostgreSQL is slow both with many values and with cutting up a long one. */
+const keysPerValue = 32
+
 const recording = ({ keys, player, refusal }: Keys): Statement => {
+  const runs = Arr.chunksOf(keys, keysPerValue).map((some) => some.join(""))
+  const count = Math.min(keys.length, keysPerValue)
+  const positions = sql`WITH RECURSIVE at (n) AS (SELECT 0 UNION ALL SELECT n + 1 FROM at WHERE n + 1 < ${count})`
+  const key = sql`substr(column1, n * ${keyLength} + 1, ${keyLength})`
   const insertion = refusal === undefined
-    ? sql`INSERT INTO hostless_settled SELECT ${player}, column1`
-    : sql`INSERT INTO hostless_refused SELECT ${player}, column1, ${refusal}`
-  return sql`${insertion} FROM (VALUES (${joined(keys, "), (")})) AS keys WHERE true ON CONFLICT DO NOTHING`
+    ? sql`INSERT INTO hostless_settled SELECT ${player}, ${key}`
+    : sql`INSERT INTO hostless_refused SELECT ${player}, ${key}, ${refusal}`
+  return sql`${positions} ${insertion} FROM (VALUES (${joined(runs, "), (")})) AS runs, at
+    WHERE n * ${keyLength} < length(column1) ON CONFLICT DO NOTHING`
 }
 
 /** Each group of statements stays within one transaction. */

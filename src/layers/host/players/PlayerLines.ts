@@ -5,8 +5,9 @@ import { optional } from "../../../protocol/Optional.ts"
 import { PlayerId } from "../../../protocol/Players.ts"
 import type { PlayerRow } from "../../storage/players/PlayerTables.ts"
 
-/** A line's keys fit into one transaction. */
 export const keysPerLine = 1_000
+/** A key is stored as a hash, which has the form of a player's id. */
+export const keyLength = 32
 
 const text = Schema.String.pipe(Schema.filter((one) => !one.includes("\0")))
 

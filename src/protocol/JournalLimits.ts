@@ -21,4 +21,4 @@ export const largeBytes = 128 * 1024
 export const isLargeRow = ({ bytes }: { readonly bytes: Uint8Array }): boolean => bytes.length > largeBytes
 
 /** A page of a snapshot has at most this many names, and ends early once their rows have this size. */
-export const snapshotPage = { names: 250, bytes: 512 * 1024 } as const
+export const snapshotPage = { names: 125, bytes: 256 * 1024 } as const

@@ -21,9 +21,9 @@ type Scan = (
 ) => Stored<{ readonly lines: ReadonlyArray<string>; readonly last: Position | null }>
 type Position = readonly [string, string]
 
-const playersPerPage = 500
-const keysPerPage = 4_000
-const refusalsPerPage = 500
+const playersPerPage = 250
+const keysPerPage = 1_000
+const refusalsPerPage = 250
 
 /** A database that several clusters share has all their keys in one table. Each page is short, whoever its rows belong to. */
 const clusterOfPage = sql`(SELECT cluster FROM hostless_players WHERE player = page.player) AS cluster`

@@ -4,6 +4,7 @@ import { createHash } from "node:crypto"
 import Fs from "node:fs"
 import { syncBuiltinESMExports } from "node:module"
 import { join } from "node:path"
+import { DatabaseSync } from "node:sqlite"
 import { assert, describe, test, vi } from "vitest"
 import { Gather } from "../../src/entries/games.ts"
 import * as DirectoryLock from "../../src/layers/network/identity/DirectoryLock.ts"
@@ -100,18 +101,20 @@ const remainsOf = async (directory: string, work: () => Promise<unknown>): Promi
   const watch = (module: object, name: string) => {
     const owner = module as Record<string, (...args: Array<unknown>) => unknown>
     const original = owner[name]!
-    return vi.spyOn(owner, name).mockImplementation((...args: Array<unknown>) => {
+    return vi.spyOn(owner, name).mockImplementation(function(this: unknown, ...args: Array<unknown>) {
       copy()
       if (name === "writeSync" && typeof args[4] === "number" && !isCopying) {
         original(args[0], args[1], args[2], Number(args[3]) >> 1, args[4])
         copy()
       }
-      return original(...args)
+      return original.apply(this, args)
     })
   }
   const spies = [
     ...["ftruncateSync", "renameSync", "rmSync", "unlinkSync", "writeSync"].map((name) => watch(Fs, name)),
-    ...["open", "rename", "rm"].map((name) => watch(Fs.promises, name))
+    ...["open", "rename", "rm"].map((name) => watch(Fs.promises, name)),
+    // SQLite's own writes do not pass through node:fs.
+    ...["close", "exec"].map((name) => watch(DatabaseSync.prototype, name))
   ]
   syncBuiltinESMExports()
   try {

@@ -4,8 +4,8 @@ import { assert, test } from "vitest"
 import { game, Schema } from "../../../src/entries/games.ts"
 import * as PlayerStore from "../../../src/layers/host/players/PlayerStore.ts"
 import { PlayerTables } from "../../../src/layers/storage/players/PlayerTables.ts"
-import * as PlayerDatabasePostgres from "../../../src/layers/storage/postgres/PlayerDatabasePostgres.ts"
 import { refuse } from "../../../src/server/index.ts"
+import { playersIn } from "../../layers/storage/postgresPlayers.ts"
 import { hasPostgres, postgres } from "./postgres.ts"
 
 const Bank = game({
@@ -19,7 +19,7 @@ const Bank = game({
 test.skipIf(!hasPostgres)("a key has one outcome on all servers (needs PostgreSQL)", async () => {
   const { url } = await postgres()
   const server = Effect.map(
-    PlayerDatabasePostgres.make(url),
+    playersIn(url, "game/test"),
     (database) => PlayerStore.make(new PlayerTables(database, "bank/test"), Bank, null)
   )
   await Effect.gen(function*() {

@@ -2,11 +2,10 @@
 import { Context, Effect, Layer } from "effect"
 import { assert, describe, it } from "vitest"
 import { sql } from "../../../src/core/storage/Sql.ts"
-import * as PlayerDatabasePostgres from "../../../src/layers/storage/postgres/PlayerDatabasePostgres.ts"
-import * as PostgresDatabase from "../../../src/layers/storage/postgres/PostgresDatabase.ts"
 import * as ReplayDatabasePostgres from "../../../src/layers/storage/replays/ReplayDatabasePostgres.ts"
 import { ReplayDatabase } from "../../../src/services/storage/ReplayDatabase.ts"
 import { hasPgBouncer, hasPostgres, session, unusualPostgres } from "../../journeys/process/postgres.ts"
+import { playersIn } from "./postgresPlayers.ts"
 
 describe.skipIf(!hasPostgres || !hasPgBouncer)("a transaction (skipped without PostgreSQL and PgBouncer)", () => {
   it("is durable and exact whatever the database's settings, and changes none for the pooler's other clients", async () => {
@@ -15,9 +14,7 @@ describe.skipIf(!hasPostgres || !hasPgBouncer)("a transaction (skipped without P
     const text = "象 ' \\ é"
     const bytes = Uint8Array.of(0, 39, 92, 255)
     await Effect.runPromise(Effect.scoped(Effect.gen(function*() {
-      // As a runner does, this creates the registry's table first.
-      yield* (yield* PostgresDatabase.make(url)).lane("write", 1)("SELECT 1")
-      const players = yield* PlayerDatabasePostgres.make(url, "game/lan")
+      const players = yield* playersIn(url, "game/lan")
       const probe = sql`
         SELECT current_setting('synchronous_commit') AS sync, current_setting('transaction_isolation') AS isolation,
           ${2 / 3}::float8 AS score, ${text} AS text, length(${text}) AS length, ${bytes} AS bytes,

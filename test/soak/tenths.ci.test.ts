@@ -19,8 +19,9 @@ it("every long file and every file with slow cases is in exactly one tenth", asy
     for (const part of ["memory", "processes"]) found.push(...await listed("--tenth", `${tenth}`, "--part", part))
   }
   assert.deepEqual(found.sort(), [...longFiles(), ...filesWithSlowCases()].sort())
-  const definesSlowCases = (file: string) => /\b(?:slow|rarely|inModes|eachScenario)\(/.test(readFileSync(file, "utf8"))
-  // These two only quote such calls.
+  const definesSlowCases = (file: string) =>
+    /\b(?:slow|rarely|inModes|eachScenario)\((?!\))/.test(readFileSync(file, "utf8"))
+  // `findings` only quotes such calls.
   const others = testFiles().filter((file) => !/\.(?:long|soak)\.|\/(?:tenths\.ci|findings)\.test/.test(file))
   assert.includeMembers(found, others.filter(definesSlowCases))
 })

@@ -25,7 +25,7 @@ const playersPerPage = 250
 const keysPerPage = 1_000
 const refusalsPerPage = 250
 
-/** A database that several clusters share has all their keys in one table. Each page is short, whoever its rows belong to. */
+/** Clusters that share a database also share the table of keys. Filtering after the LIMIT keeps each query short. */
 const clusterOfPage = sql`(SELECT cluster FROM hostless_players WHERE player = page.player) AS cluster`
 
 const appliedKeys: Scan = ({ read }, cluster, [player, key]) =>

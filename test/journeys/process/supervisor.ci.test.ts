@@ -26,9 +26,10 @@ syncBuiltinESMExports()`)
     node.signal("SIGUSR2")
     assert.equal((await node.end()).code, 1)
     watching.within("until it has ended", now() - began, 1_000)
+    // A write that is still under way fails first.
     assert.match(
       node.stderr,
-      /^hostless: Node stopped: storage thread failed: .*The storage thread for .* has exited\.$/m
+      /^hostless: Node stopped: (?:storage thread|Raft log) failed: .*The storage thread for .* has exited\.$/m
     )
   })
 

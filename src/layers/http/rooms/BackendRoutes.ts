@@ -24,6 +24,11 @@ import { invalid } from "./Requests.ts"
 type Incoming = HttpServerRequest.HttpServerRequest
 type Answer = HttpServerResponse.HttpServerResponse
 
+/** An answer that is already JSON, in UTF-8. It is sent as it is. */
+export class EncodedAnswer {
+  constructor(readonly bytes: Uint8Array) {}
+}
+
 /** The calls that are not methods of `Rooms`, by method and path. */
 export type OtherCalls = Readonly<Record<string, (request: Request) => Call<unknown>>>
 
@@ -71,8 +76,11 @@ const answer = Effect.fnUntraced(function*(rooms: RoomsService, others: OtherCal
   if (Number(request.headers["content-length"]) > bodyBytesMax) {
     return responseOf(invalid("body", "is larger than 16 MiB"), 413)
   }
-  const body = yield* bodyOf(request)
-  return HttpServerResponse.text(toJson(yield* call(body)), { contentType: "application/json" })
+  const result = yield* call(yield* bodyOf(request))
+  const options = { contentType: "application/json" }
+  return result instanceof EncodedAnswer
+    ? HttpServerResponse.uint8Array(result.bytes, options)
+    : HttpServerResponse.text(toJson(result), options)
 }, Effect.catchAll((error) => Effect.succeed(responseOf(error))))
 
 /** Names the caller in the audit log. */

@@ -13,6 +13,7 @@ import type { ByStore } from "../../../protocol/Stores.ts"
 import { idOfRoom } from "../../../protocol/Unlisted.ts"
 import type { AskStorage, FoundRoom } from "../../../services/clients/RoomPort.ts"
 import { audited } from "./Audit.ts"
+import { EncodedAnswer } from "./BackendRoutes.ts"
 import type { Backend, Call } from "./Queries.ts"
 import * as RoomFile from "./RoomFile.ts"
 
@@ -85,19 +86,17 @@ const ofPeers: ByStore<(backend: Backend, request: PageRequest) => Call<BackupPa
   rooms: roomsOfPeers
 }
 
-const utf8 = new TextDecoder()
-
+/** The page is not parsed, because its lines would only add to the garbage that pauses the rooms' thread. */
 const ofStorage = Effect.fnUntraced(function*(storage: AskStorage, snapshot: SnapshotRef, request: PageRequest) {
-  let whole = new Uint8Array()
-  let offset = 0
-  do {
+  const pieces: Array<Uint8Array> = []
+  for (let offset = 0, end = 1; offset < end;) {
     const { piece } = yield* storage({ _tag: "page", snapshot, page: request, offset })
     if (typeof piece === "string") return { page: piece }
-    if (offset === 0) whole = new Uint8Array(piece.ofBytes)
-    whole.set(piece.bytes, offset)
+    pieces.push(piece.bytes)
     offset += piece.bytes.length
-  } while (offset < whole.length)
-  return { page: JSON.parse(utf8.decode(whole)) as BackupPage }
+    end = piece.ofBytes
+  }
+  return new EncodedAnswer(Buffer.concat([Buffer.from("{\"page\":"), ...pieces, Buffer.from("}")]))
 })
 
 /** Peers that elect a host without a Raft group share no state but their rooms. Each has its random id as long as its copy of them. */
@@ -119,7 +118,10 @@ export const begin = ({ game, port }: Backend, status: Effect.Effect<Status>): C
     return { ...own, origins: [storage], signIns, backups, isStopped, snapshot }
   }).pipe(audited("backup", null))
 
-export const page = (backend: Backend, { snapshot, ...request }: RequestOf<"backup">): Call<Answers["backup"]> => {
+export const page = (
+  backend: Backend,
+  { snapshot, ...request }: RequestOf<"backup">
+): Call<Answers["backup"] | EncodedAnswer> => {
   const { storage } = backend.port
   if (storage !== null && snapshot !== null) return ofStorage(storage, snapshot, request)
   return storage === null && snapshot === null

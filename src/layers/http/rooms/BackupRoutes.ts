@@ -5,7 +5,7 @@ import { ownSignIns, Players } from "../../../services/clients/Players.ts"
 import { RoomPort } from "../../../services/clients/RoomPort.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { NodeStatus } from "../../../services/node/NodeStatus.ts"
-import type { OtherCalls } from "./BackendRoutes.ts"
+import type { EncodedAnswer, OtherCalls } from "./BackendRoutes.ts"
 import * as BackingUp from "./BackingUp.ts"
 import { recover } from "./Changes.ts"
 import type { Backend, Call } from "./Queries.ts"
@@ -13,7 +13,7 @@ import { validateBy } from "./Requests.ts"
 import * as Restoring from "./Restoring.ts"
 import * as RetryingPort from "./RetryingPort.ts"
 
-type Calls = { readonly [Name in CallName]: (request: RequestOf<Name>) => Call<Answers[Name]> }
+type Calls = { readonly [Name in CallName]: (request: RequestOf<Name>) => Call<Answers[Name] | EncodedAnswer> }
 
 export const make: Effect.Effect<OtherCalls, never, CurrentGame | NodeStatus> = Effect.gen(function*() {
   const found = yield* Effect.serviceOption(RoomPort)

@@ -91,9 +91,24 @@ class StoriesFirst extends BaseSequencer {
   }
 }
 
+/** See test/compat/README.md. */
+const compat: Options = {
+  include: [process.env["RELEASE"] === undefined ? "test/compat/*.compat.ts" : "test/compat/freeze.ts"],
+  reporters,
+  sequence: { sequencer: StoriesFirst },
+  // Built code is loaded by Node itself, as it is for users.
+  server: { deps: { external: [/\/dist\//] } },
+  pool: "forks",
+  // One process for each file: most of them wait for the nodes that they start.
+  maxWorkers: 4,
+  testTimeout: 600_000,
+  hookTimeout: 600_000,
+  slowTestThreshold: 5000
+}
+
 const modes: Readonly<Record<string, () => Options>> = {
   test: () => projects,
-  journeys: () => serial(["test/**/*.journey.test.ts"], 600_000),
+  journeys: () => ({ ...serial(["test/**/*.journey.test.ts"], 600_000), isolate: false }),
   long: () => {
     process.env["TEST_LONG"] = "true"
     return serial([...longFiles(), ...filesWithSlowCases()], 1_200_000)
@@ -106,20 +121,11 @@ const modes: Readonly<Record<string, () => Options>> = {
   },
   // Scripts that take pictures or measurements with the tests' harnesses.
   tools: () => serial(["test/**/*.tool.ts"], 600_000),
-  // See test/compat/README.md.
-  compat: () => ({
-    include: [process.env["RELEASE"] === undefined ? "test/compat/*.compat.ts" : "test/compat/freeze.ts"],
-    reporters,
-    sequence: { sequencer: StoriesFirst },
-    // Built code is loaded by Node itself, as it is for users.
-    server: { deps: { external: [/\/dist\//] } },
-    pool: "forks",
-    // One process for each file: most of them wait for the nodes that they start.
-    maxWorkers: 4,
-    testTimeout: 600_000,
-    hookTimeout: 600_000,
-    slowTestThreshold: 5000
-  })
+  compat: () => {
+    process.env["TEST_LONG"] = "true"
+    return compat
+  },
+  "compat-ci": () => compat
 }
 
 export default defineConfig(({ mode }) => {

@@ -5,13 +5,23 @@ import { readFileSync, writeFileSync } from "node:fs"
 import { availableParallelism } from "node:os"
 import { join } from "node:path"
 import { parseArgs } from "node:util"
-import { filesWithSlowCases, longFiles, root, slowGroup, startsProcesses, tenthOf, tenths } from "./suites.js"
+import { recordSeconds } from "./seconds.js"
+import {
+  compatFiles,
+  filesWithSlowCases,
+  longFiles,
+  root,
+  slowGroup,
+  startsProcesses,
+  tenthOf,
+  tenths
+} from "./suites.js"
 
-const usage = `Usage: npm run test:long -- [--tenth N|next] [--part memory|processes|mutants] [--list]
+const usage = `Usage: npm run test:long -- [--tenth N|next] [--part memory|processes|compat|mutants] [--list]
        npm run test:long -- FILE... [Vitest's options]
 
   --tenth  runs one tenth of the files and mutants. "next" follows the one in .ci/last-tenth, and records itself if it passes
-  --part   runs only the in-memory files, the files that start processes, or the mutants
+  --part   runs only the in-memory files, the files that start processes, the compatibility checks, or the mutants
   --list   prints the files and mutants instead of running them`
 
 const record = join(root, ".ci/last-tenth")
@@ -26,8 +36,13 @@ const node = (script, args, env = {}) =>
     .status === 0
 
 /** @param {ReadonlyArray<string>} args @param {string} name */
-const vitest = (args, name) =>
-  node("node_modules/vitest/vitest.mjs", ["run", "--mode", "long", ...args], { COUNTS: `test-results/counts.${name}` })
+const vitest = (args, name, mode = "long") =>
+  node("node_modules/vitest/vitest.mjs", ["run", "--mode", mode, ...args], {
+    COUNTS: `test-results/counts.long-${name}`,
+    TEST_LONG: "true"
+  })
+
+const onlySlowCases = ["--testNamePattern", slowGroup.replace(/[()]/g, "\\$&")]
 
 /** @typedef {{ tenth: number | null, lists: boolean }} Choice */
 
@@ -44,7 +59,6 @@ const files = (name, options, includes) => (/** @type {Choice} */ { lists, tenth
     for (const file of [...long, ...others]) console.log(file)
     return true
   }
-  const onlySlowCases = ["--testNamePattern", slowGroup.replace(/[()]/g, "\\$&")]
   // Given no file, Vitest would run all.
   const results = [
     long.length === 0 || vitest([...options, ...long], name),
@@ -58,6 +72,11 @@ const parts = {
   // Without isolation, a worker loads the source once instead of once for each file.
   memory: files("memory", [`--maxWorkers=${availableParallelism()}`, "--no-isolate"], (file) => !startsProcesses(file)),
   processes: files("processes", [], startsProcesses),
+  compat: ({ lists, tenth }) => {
+    const chosen = compatFiles().filter((file) => tenth === null || tenthOf(file) === tenth)
+    if (lists) { for (const file of chosen) console.log(file) }
+    return lists || chosen.length === 0 || vitest([...onlySlowCases, ...chosen], "compat", "compat")
+  },
   mutants: ({ lists, tenth }) =>
     node("node_modules/vite-node/dist/cli.mjs", [
       "test/mutation/main.ts",
@@ -69,7 +88,7 @@ const parts = {
 
 /** Returns the exit code. @param {Array<string>} args */
 const main = (args) => {
-  if (args.length > 0 && !/^--(?:tenth|part|list|help)\b/.test(String(args[0]))) return vitest(args, "long") ? 0 : 1
+  if (args.length > 0 && !/^--(?:tenth|part|list|help)\b/.test(String(args[0]))) return vitest(args, "chosen") ? 0 : 1
   const { positionals, values: { help, list, part, tenth: given, ...unknown } } = parseArgs({
     args,
     strict: false,
@@ -89,7 +108,8 @@ const main = (args) => {
   for (const one of results) console.log(`${one.name}: ${one.hasPassed ? "passed" : "FAILED"}`)
   if (hasPassed && isNext && part === undefined) {
     writeFileSync(record, `${tenth}\n`)
-    console.log(`Tenth ${tenth} has passed. Commit .ci/last-tenth.`)
+    recordSeconds()
+    console.log(`Tenth ${tenth} has passed. Commit .ci/last-tenth and .ci/seconds.txt.`)
   }
   return hasPassed ? 0 : 1
 }

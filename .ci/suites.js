@@ -50,6 +50,12 @@ export const filesWithSlowCases = () =>
     !["long", "soak"].includes(suiteOf(path)) && /^import .* from ".*(?:setup\/slow|\/inModes)\.ts"$/m.test(read(path))
   )
 
+/** The compatibility checks that have slow cases. */
+export const compatFiles = () =>
+  readdirSync(join(root, "test/compat")).filter((name) => name.endsWith(".compat.ts")).sort()
+    .map((name) => `test/compat/${name}`)
+    .filter((path) => reaches(path, /\b(?:inItsSuite|firstRowInCi)\(/))
+
 export const tenths = 10
 
 /**

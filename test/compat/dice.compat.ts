@@ -7,6 +7,7 @@ import { diceStories, type FrozenDice, reopen } from "./dice.ts"
 import { diceFiles } from "./diceFiles.ts"
 import { diceApp, diceKinds, type SavedDiceTab } from "./diceTabs.ts"
 import { restore, storesIn } from "./golden.ts"
+import { inItsSuite } from "./inCi.ts"
 import { frozen, frozenIn, frozenJson, head, releases } from "./releases.ts"
 
 /**
@@ -31,26 +32,43 @@ describe.each(releases().filter((release) => frozenIn(release, "dice").length > 
   for (const { file, title } of storesIn(release, "dice")) {
     const story = diceStories[title]!
     const { playedOn, recorded } = storyOf(title)
-    test.for(Object.keys(playedOn))(`${title} is %s, and plays on as in the release`, async (opening, { skip }) => {
-      if (story.isPostgres && !hasPostgres) skip("PostgreSQL is not installed")
-      const game = await deploy(head, story, await restore(file), "open")
-      const found = await reopen(game, story.openings[opening]!, recorded)
-      const hasLostView = release === "0.6.0" && title === "predicted-runner"
-      const compared = (seen: unknown): unknown => hasLostView ? upToLastTick(seen, recorded) : seen
-      expect(compared(found)).toEqual(compared(playedOn[opening]))
-    })
+    inItsSuite(
+      release,
+      `dice/${title}`,
+      () =>
+        test.for(Object.keys(playedOn))(`${title} is %s, and plays on as in the release`, async (opening, { skip }) => {
+          if (story.isPostgres && !hasPostgres) skip("PostgreSQL is not installed")
+          const game = await deploy(head, story, await restore(file), "open")
+          const found = await reopen(game, story.openings[opening]!, recorded)
+          const hasLostView = release === "0.6.0" && title === "predicted-runner"
+          const compared = (seen: unknown): unknown => hasLostView ? upToLastTick(seen, recorded) : seen
+          expect(compared(found)).toEqual(compared(playedOn[opening]))
+        })
+    )
   }
 
-  test.each(Object.keys(diceFiles))("the file %s gives the same result as in the release", async (name) => {
-    const { read, story } = diceFiles[name]!
-    const found = await read(head, frozen(release, "dice", name), storyOf(story).recorded)
-    expect(found).toMatchObject(frozenJson<object>(release, "dice", `${name}.json`))
-  })
+  for (const name of Object.keys(diceFiles)) {
+    inItsSuite(
+      release,
+      `dice/${name.split(".")[0]}`,
+      () => test(`the file ${name} gives the same result as in the release`, async () => {
+        const { read, story } = diceFiles[name]!
+        const found = await read(head, frozen(release, "dice", name), storyOf(story).recorded)
+        expect(found).toMatchObject(frozenJson<object>(release, "dice", `${name}.json`))
+      })
+    )
+  }
 
   const kinds = diceKinds.filter((kind) => frozenIn(release, "dice").includes(`tab-${kind}.json`))
-  test.for(kinds)("a tab with a %s game plays on as in the release", async (kind, { skip }) => {
-    if (findChromium() === null) skip("Chromium is not installed")
-    const saved = frozenJson<SavedDiceTab & { readonly playedOn: unknown }>(release, "dice", `tab-${kind}.json`)
-    expect(await (await diceApp(head, kind)).playOn(saved)).toEqual(saved.playedOn)
-  })
+  for (const kind of kinds) {
+    inItsSuite(
+      release,
+      `dice/tab-${kind}`,
+      () => test(`a tab with a ${kind} game plays on as in the release`, async ({ skip }) => {
+        if (findChromium() === null) skip("Chromium is not installed")
+        const saved = frozenJson<SavedDiceTab & { readonly playedOn: unknown }>(release, "dice", `tab-${kind}.json`)
+        expect(await (await diceApp(head, kind)).playOn(saved)).toEqual(saved.playedOn)
+      })
+    )
+  }
 })

@@ -1,6 +1,7 @@
 /** The other checks run on whichever frozen files they find, so a file that is missing would go unnoticed. */
 import { expect, test } from "vitest"
 import { libraries, storageKinds } from "./club.ts"
+import { inCi } from "./inCi.ts"
 import { filesIn } from "./project.ts"
 import { frozen, releases } from "./releases.ts"
 
@@ -108,4 +109,9 @@ test.each(versions)("no frozen file of %s is missing", (release) => {
   const required = versions.slice(0, versions.indexOf(release) + 1).flatMap((version) => introduced[version] ?? [])
     .filter((path) => !optional.test(path) || versions.indexOf(release) <= versions.indexOf("0.6.0"))
   expect([...required, ...projectReplays(release)].filter((path) => !present.has(path))).toEqual([])
+})
+
+test.each(Object.entries(inCi))("what CI opens of %s is frozen", (release, paths) => {
+  const present = filesIn(frozen(release)).map((path) => path.split(".")[0])
+  expect(present).toEqual(expect.arrayContaining([...paths]))
 })

@@ -10,6 +10,7 @@ import { run } from "../journeys/process/nodes.ts"
 import { hasPostgres } from "../journeys/process/postgres.ts"
 import { bothVersions } from "./deployment.ts"
 import { foundBy, open, programsFor, restore, scenarios, storesIn } from "./golden.ts"
+import { inItsSuite } from "./inCi.ts"
 import { frozen, head, releases } from "./releases.ts"
 
 const query = async (url: string, sql: string): Promise<ReadonlyArray<unknown>> => {
@@ -61,15 +62,20 @@ describe.each(releases())("data stored by %s", (release) => {
 
   for (const { file, title } of storesIn(release, "data")) {
     const scenario = scenarios[title]!
-    test(`${title} opens with the same ids, rooms, seats and scores`, async ({ skip }) => {
-      if (scenario.isPostgres && !hasPostgres) skip("PostgreSQL is not installed")
-      const storage = await restore(file)
-      const [opened, expected] = [await open(head, scenario, storage), json(`${title}.json`)]
-      // A runner stores no id. Earlier releases derived one from its address.
-      if (scenario.isPostgres) assert.notEqual(opened.peerId, expected["peerId"])
-      assert.deepEqual(opened, scenario.runnerAt === undefined ? expected : { ...expected, peerId: opened.peerId })
-      if (scenario.isPostgres) await refusesNewer(storage)
-    })
+    inItsSuite(
+      release,
+      `data/${title}`,
+      () =>
+        test(`${title} opens with the same ids, rooms, seats and scores`, async ({ skip }) => {
+          if (scenario.isPostgres && !hasPostgres) skip("PostgreSQL is not installed")
+          const storage = await restore(file)
+          const [opened, expected] = [await open(head, scenario, storage), json(`${title}.json`)]
+          // A runner stores no id. Earlier releases derived one from its address.
+          if (scenario.isPostgres) assert.notEqual(opened.peerId, expected["peerId"])
+          assert.deepEqual(opened, scenario.runnerAt === undefined ? expected : { ...expected, peerId: opened.peerId })
+          if (scenario.isPostgres) await refusesNewer(storage)
+        })
+    )
   }
 
   if (existsSync(data("cluster.hostless-trace.gz"))) {

@@ -3,6 +3,7 @@ import { strict as assert } from "node:assert"
 import { test } from "vitest"
 import { foundBy, restore, storesIn } from "./golden.ts"
 import { groups } from "./groups.ts"
+import { inItsSuite } from "./inCi.ts"
 import { head, releases } from "./releases.ts"
 
 /** Before 0.4.0, `--quorum` nodes had no Raft group. They must all have formed the same one. */
@@ -17,13 +18,18 @@ const inOneGroup = (expected: unknown, found: unknown) => {
 
 for (const release of releases()) {
   for (const { file, title } of storesIn(release, "groups")) {
-    test(`${title} of ${release} opens with the same ids, members, seats and scores`, async () => {
-      const found = await groups[title]!.open(head, await restore(file))
-      const expected = foundBy<never>(release, "groups", `${title}.json`)
-      assert.deepEqual(
-        found,
-        title === "quorum" ? inOneGroup(expected, found) : title === "voters" ? expected["players"] : expected
-      )
-    })
+    inItsSuite(
+      release,
+      `groups/${title}`,
+      () =>
+        test(`${title} of ${release} opens with the same ids, members, seats and scores`, async () => {
+          const found = await groups[title]!.open(head, await restore(file))
+          const expected = foundBy<never>(release, "groups", `${title}.json`)
+          assert.deepEqual(
+            found,
+            title === "quorum" ? inOneGroup(expected, found) : title === "voters" ? expected["players"] : expected
+          )
+        })
+    )
   }
 }

@@ -4,6 +4,7 @@ import { join } from "node:path"
 import { assert, test } from "vitest"
 import { run, temporaryDirectory } from "../journeys/process/nodes.ts"
 import { hasPostgres } from "../journeys/process/postgres.ts"
+import { firstRowInCi } from "../setup/slow.ts"
 import { deploy } from "./deployment.ts"
 import { programsFor, restore } from "./golden.ts"
 import { frozen, head } from "./releases.ts"
@@ -29,8 +30,10 @@ const filesIn = (directory: string): ReadonlyArray<string> =>
   readdirSync(directory, { recursive: true }).map((name) => `${name} ${statSync(join(directory, `${name}`)).mtimeMs}`)
 
 export const testRehearsals = (): void => {
-  for (const title of ["server-crashed", "committed-crashed", "runner-crashed", "postgres-crashed"]) {
-    test(`${title} is rehearsed beside its running process, and after a kill`, async ({ skip }) => {
+  const titles = ["server-crashed", "committed-crashed", "runner-crashed", "postgres-crashed"]
+  firstRowInCi(test)(titles)(
+    "%s is rehearsed beside its running process, and after a kill",
+    async (title, { skip }) => {
       const story = stories[title]!
       if (story.isPostgres && !hasPostgres) skip("PostgreSQL is not installed")
       const storage = await restore(frozen("0.4.0", "stories", `${title}.${story.isPostgres ? "sql" : "zip"}`))
@@ -47,8 +50,8 @@ export const testRehearsals = (): void => {
       const [before, bad] = [files(), await rehearse("faulty.js", ...where)]
       assert.match(bad.stdout, /^main: .*cannot be migrated.*history.* 1 room would fail/s, bad.stdout + bad.stderr)
       assert.deepEqual([good.code, bad.code, files()], [0, 1, before])
-    })
-  }
+    }
+  )
 
   test("a missing or empty directory is an error", async () => {
     const [rehearse, directory] = [rehearser(), temporaryDirectory()]

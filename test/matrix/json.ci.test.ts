@@ -3,6 +3,7 @@ import { assert, describe, it } from "vitest"
 import { type AnyGame, game, move, Pong, Raftian } from "../../src/entries/games.ts"
 import { refuse, type ServerHooks } from "../../src/server/index.ts"
 import type { World } from "../layers/tab/evenings/World.ts"
+import { slow } from "../setup/slow.ts"
 import type { Running } from "./harness/Running.ts"
 import { inModes } from "./inModes.ts"
 import { JsonClient, secret } from "./jsonClient.ts"
@@ -222,39 +223,45 @@ it("refuses a committed game", () =>
     assert.match((await client.until(() => client.end)).message, /committed game/)
   }, Raftian))
 
-it("stays ready on another server, and pauses a match only while the program is frozen", () =>
-  withClients("servers", async (open, _running, world) => {
-    const ada = await open({ name: "Ada" }, "A").joined()
-    ada.send({ type: "ready", ready: true })
-    await ada.until(() => ada.state.players[0]!.ready)
-    ada.drop()
-    const bo = await open({ name: "Bo" }, "A").joined()
-    await world.sleep(1_000)
-    bo.send({ type: "ready", ready: true })
-    await bo.until(() => bo.state.match!.stage === "playing")
-    const { length } = bo.messages
-    await world.sleep(2_000)
-    assert.deepEqual(
-      [...new Set(bo.messages.slice(length).map((one) => "state" in one && one.state.match!.stage))],
-      ["playing"]
-    )
-    ada.isFrozen = true
-    await bo.until(() => bo.state.match!.stage === "frozen", 2_000)
-    ada.isFrozen = false
-    await bo.until(() => bo.state.match!.stage === "playing", 6_000)
-    assert.equal(ada.connections, 2)
-  }, Pong))
-
-it("drops a client that keeps sending but does not read", () =>
-  withClients("servers", async (open, _running, world) => {
-    const [ada, bo] = [await open({}).joined(), await open({ spectate: true }).joined()]
-    bo.answersPings = false
-    for (let seconds = 0; bo.closedBy === null && seconds < 25; seconds++) {
-      bo.send({ type: "ping" })
+slow(it)(
+  "stays ready on another server, and pauses a match only while the program is frozen",
+  () =>
+    withClients("servers", async (open, _running, world) => {
+      const ada = await open({ name: "Ada" }, "A").joined()
+      ada.send({ type: "ready", ready: true })
+      await ada.until(() => ada.state.players[0]!.ready)
+      ada.drop()
+      const bo = await open({ name: "Bo" }, "A").joined()
       await world.sleep(1_000)
-    }
-    assert.deepEqual([bo.closedBy, ada.closedBy], ["slow", null])
-  }))
+      bo.send({ type: "ready", ready: true })
+      await bo.until(() => bo.state.match!.stage === "playing")
+      const { length } = bo.messages
+      await world.sleep(2_000)
+      assert.deepEqual(
+        [...new Set(bo.messages.slice(length).map((one) => "state" in one && one.state.match!.stage))],
+        ["playing"]
+      )
+      ada.isFrozen = true
+      await bo.until(() => bo.state.match!.stage === "frozen", 2_000)
+      ada.isFrozen = false
+      await bo.until(() => bo.state.match!.stage === "playing", 6_000)
+      assert.equal(ada.connections, 2)
+    }, Pong)
+)
+
+slow(it)(
+  "drops a client that keeps sending but does not read",
+  () =>
+    withClients("servers", async (open, _running, world) => {
+      const [ada, bo] = [await open({}).joined(), await open({ spectate: true }).joined()]
+      bo.answersPings = false
+      for (let seconds = 0; bo.closedBy === null && seconds < 25; seconds++) {
+        bo.send({ type: "ping" })
+        await world.sleep(1_000)
+      }
+      assert.deepEqual([bo.closedBy, ada.closedBy], ["slow", null])
+    })
+)
 
 it("gives a narrow link fewer states, but fresh ones and every event", () =>
   withClients("servers", async (open, _running, world) => {

@@ -3,6 +3,7 @@ import { assert, describe, it } from "vitest"
 import type { Room } from "../../src/browser/client/index.ts"
 import type { ServerHooks } from "../../src/server/index.ts"
 import type { World } from "../layers/tab/evenings/World.ts"
+import { slow } from "../setup/slow.ts"
 import { both, cells, draw, listen, ownOf, signIn, sleep, startMatch, until, viewOf, watchReplay } from "./cells.ts"
 import { type Feature, gameWith, type View } from "./game.ts"
 import { inModes } from "./inModes.ts"
@@ -47,7 +48,7 @@ inModes(describe)(["servers", "runners", "tabs"] as const)("%s", (way) => {
   it("events reach only their seats in a game with secrets", () => cells.events(way, ["private views"]))
 
   const fancy: ReadonlyArray<Feature> = ["prediction", "events", "sleeping"]
-  it.each([["gains", [], fancy], ["keeps", fancy, fancy], ["loses", fancy, []]] as const)(
+  slow(it.each([["gains", [], fancy], ["keeps", fancy, fancy], ["loses", fancy, []]] as const))(
     "a running match %s prediction, events and a lifetime in an update",
     (_, before, after) =>
       story(way, gameWith(["matches", ...before]), null, async (running, world) => {
@@ -144,7 +145,7 @@ inModes(describe)(["servers", "runners"] as const)("%s, with a server file", (wa
   )
 })
 
-it("a replay of a predicted match with a sleep in it plays its events, and calls no handler", () => {
+slow(it)("a replay of a predicted match with a sleep in it plays its events, and calls no handler", () => {
   const game = gameWith(["matches", "prediction", "events", "effects", "sleeping"])
   let calls = 0
   return story("servers", game, { ...signIn, onEffect: () => ++calls }, async (running, world) => {

@@ -6,6 +6,7 @@ import Shooter, { pointsOf, radius } from "../../docs/examples/shooter/game.ts"
 import { type GameRoom, simulateNetwork } from "../../src/browser/client/index.ts"
 import { game, move } from "../../src/entries/games.ts"
 import type { World } from "../layers/tab/evenings/World.ts"
+import { slow } from "../setup/slow.ts"
 import { failureOf } from "./guests.ts"
 import type { Running } from "./harness/Running.ts"
 import { story } from "./ways.ts"
@@ -36,7 +37,7 @@ const duel = async (world: World, ada: Page, bo: Page, shots: number, beside = 0
 }
 
 describe.each(["runners", "tabs"] as const)("%s", (way) => {
-  it.each([100, 150])(
+  slow(it.each([100, 150]))(
     "a round trip of %i ms changes no shot",
     (roundTripMs) =>
       story(way, Shooter, null, async (running, world) => {

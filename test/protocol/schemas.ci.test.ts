@@ -17,6 +17,7 @@ import { countMax, Epoch, PeerId } from "../../src/protocol/Ids.ts"
 import { ClientMessage, NodeMessage } from "../../src/protocol/Session.ts"
 import { Status } from "../../src/protocol/Status.ts"
 import { FastCheck } from "../setup/chance.ts"
+import { slow } from "../setup/slow.ts"
 import { plain } from "./plain.ts"
 
 const schemas: Readonly<Record<string, Schema.Schema.AnyNoContext>> = {
@@ -46,7 +47,7 @@ describe("messages", () => {
     const messages = FastCheck.array(Arbitrary.make(schema).map(plain).filter(is), { minLength: 1, maxLength: 4 })
     const lengths = FastCheck.array(FastCheck.integer({ min: 1, max: 300 }), { minLength: 1, maxLength: 8 })
 
-    it(`${name}: round-trips through both formats, however it is split`, () => {
+    slow(it)(`${name}: round-trips through both formats, however it is split`, () => {
       FastCheck.assert(
         FastCheck.property(messages, FastCheck.constantFrom(...formats), lengths, (messages, format, lengths) => {
           const stream = Buffer.concat(messages.map((message) => encodeFrame(message, format)))

@@ -3,7 +3,7 @@ import { execFile } from "node:child_process"
 import { readFileSync } from "node:fs"
 import { promisify } from "node:util"
 import { assert, it } from "vitest"
-import { filesWithSlowCases, longFiles, tenthOf, tenths, testFiles } from "../../.ci/suites.js"
+import { compatFiles, filesWithSlowCases, longFiles, tenthOf, tenths, testFiles } from "../../.ci/suites.js"
 import { allWays, waysInCi } from "../matrix/modes.ts"
 import { titles, waysOf } from "../matrix/stories.ts"
 import { all as mutants } from "../mutation/all.ts"
@@ -20,10 +20,20 @@ it("every long file and every file with slow cases is in exactly one tenth", asy
   }
   assert.deepEqual(found.sort(), [...longFiles(), ...filesWithSlowCases()].sort())
   const definesSlowCases = (file: string) =>
-    /\b(?:slow|rarely|inModes|eachScenario)\((?!\))/.test(readFileSync(file, "utf8"))
+    /\b(?:slow|rarely|firstRowInCi|inModes|eachScenario)\((?!\))/.test(readFileSync(file, "utf8"))
   // `findings` only quotes such calls.
   const others = testFiles().filter((file) => !/\.(?:long|soak)\.|\/(?:tenths\.ci|findings)\.test/.test(file))
   assert.includeMembers(found, others.filter(definesSlowCases))
+})
+
+it("every compatibility check with slow cases is in exactly one tenth", async () => {
+  const found: Array<string> = []
+  for (const tenth of numbers) found.push(...await listed("--tenth", `${tenth}`, "--part", "compat"))
+  assert.deepEqual(found.sort(), compatFiles())
+  assert.includeMembers(
+    found,
+    ["golden", "serverStories", "runnerStories"].map((name) => `test/compat/${name}.compat.ts`)
+  )
 })
 
 it("every mutant is in a tenth, and a tenth runs its own", async () => {

@@ -19,6 +19,7 @@ import { Election } from "../../../src/services/Election.ts"
 import { Supervisor } from "../../../src/services/node/Supervisor.ts"
 import { Pong } from "../../../src/showcase/games/pong/Pong.ts"
 import { notebook } from "../../layers/host/actions/notebook.ts"
+import { slow } from "../../setup/slow.ts"
 
 const game = notebook("tick")
 
@@ -116,7 +117,7 @@ afterEach(async () => {
   await run(Scope.close(scope, Exit.void)).finally(() => vi.useRealTimers())
 })
 
-it("after a reload for an update, connect outwaits a node that is waiting for the others", async () => {
+slow(it)("after a reload for an update, connect outwaits a node that is waiting for the others", async () => {
   const { endpoints: [node], open } = await cluster(game)
   const openLate = () => {
     const readyAtMs = Date.now() + 20_000

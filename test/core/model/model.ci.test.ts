@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs"
 import { assert, test } from "vitest"
 import { all as mutants } from "../../mutation/all.ts"
+import { slow } from "../../setup/slow.ts"
 import { founding, pairs, rules, small, updates } from "./instances.ts"
 import { check, isMissing } from "./spin.ts"
 
@@ -23,7 +24,7 @@ test.skipIf(isMissing)("three servers lose no move to a deploy", async () => {
   assert.isAbove(states, 1_000, "the model has stopped taking steps")
 })
 
-test.skipIf(isMissing)("three tabs have one sole member at most, and lose nothing that was shown", async () => {
+slow(test.skipIf(isMissing))("three tabs have one sole member at most, and lose nothing that was shown", async () => {
   const { states, trail, violated } = await check(pairs)
   assert.isNull(violated, trail)
   assert.isAbove(states, 1_000, "the model has stopped taking steps")

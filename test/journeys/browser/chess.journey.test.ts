@@ -6,6 +6,7 @@ import type { Page } from "playwright-core"
 import { assert, describe, onTestFinished, test } from "vitest"
 import { WebSocket } from "ws"
 import { connect } from "../../../src/browser/client/index.ts"
+import { slow } from "../../setup/slow.ts"
 import { complete } from "../process/commands.ts"
 import { projectWith } from "../process/gameFile.ts"
 import { keptSeats } from "../process/journey.ts"
@@ -86,7 +87,7 @@ describe("a chess match survives illegal moves", () => {
     await playThrough(server.page, gameFile, [server])
   })
 
-  test.skipIf(!hasPostgres)("on runners (skipped without PostgreSQL)", async () => {
+  slow(test.skipIf(!hasPostgres))("on runners (skipped without PostgreSQL)", async () => {
     const { url } = await postgres()
     const [lan, gameFile] = [new Lan(), join(chessProject(), "game.js")]
     const start = (ip: string, ...args: ReadonlyArray<string>) =>

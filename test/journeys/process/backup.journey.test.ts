@@ -3,6 +3,7 @@ import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { assert, test } from "vitest"
 import { WebStorage } from "../../layers/tab/evenings/Browser.ts"
+import { slow } from "../../setup/slow.ts"
 import { run, sleep, temporaryDirectory } from "./nodes.ts"
 import { hasPostgres } from "./postgres.ts"
 import { setup, withToken } from "./setups.ts"
@@ -48,7 +49,7 @@ test.skipIf(!hasPostgres)("a game moves from the embedded storage to PostgreSQL 
   assert.deepEqual([ada.seat, ada.view, notices], [2, ["first", "second", "third"], 0])
 })
 
-test("a backup that lacks a room does not replace one that has it", async () => {
+slow(test)("a backup that lacks a room does not replace one that has it", async () => {
   const servers = await setup("three servers")
   const file = join(temporaryDirectory(), "rooms.backup")
   const backup = () => run(["backup", file, "--url", servers.url], withToken)
@@ -72,25 +73,28 @@ test("a backup that lacks a room does not replace one that has it", async () => 
   assert.deepEqual([code, readFileSync(file, "utf8")], [1, complete])
 })
 
-test("a backup holds the matches that a new version has given up, and keeps the earlier version's backup", async () => {
-  const servers = await setup("one server")
-  const directory = temporaryDirectory()
-  const file = join(directory, "rooms.backup")
-  const backup = () => run(["backup", file, "--url", servers.url], withToken)
-  await servers.start()
-  const ada = await servers.join("ada", "table")
-  await ada.moves.play("first")
-  ada.close()
-  await backup()
-  assert.include(await backup(), { code: 0, stderr: "" })
-  assert.deepEqual(readdirSync(directory), ["rooms.backup"])
-  const complete = readFileSync(file, "utf8")
+slow(test)(
+  "a backup holds the matches that a new version has given up, and keeps the earlier version's backup",
+  async () => {
+    const servers = await setup("one server")
+    const directory = temporaryDirectory()
+    const file = join(directory, "rooms.backup")
+    const backup = () => run(["backup", file, "--url", servers.url], withToken)
+    await servers.start()
+    const ada = await servers.join("ada", "table")
+    await ada.moves.play("first")
+    ada.close()
+    await backup()
+    assert.include(await backup(), { code: 0, stderr: "" })
+    assert.deepEqual(readdirSync(directory), ["rooms.backup"])
+    const complete = readFileSync(file, "utf8")
 
-  await servers.stop()
-  await servers.start(3)
-  assert.match((await backup()).stdout, /includes 1 room that .* set aside.*kept as .*rooms\.backup\.v1/s)
-  await backup()
-  assert.include(readFileSync(file, "utf8"), `"version":1,"id":"table"`)
-  assert.equal(readFileSync(`${file}.v1`, "utf8"), complete)
-  assert.deepEqual(readdirSync(directory).sort(), ["rooms.backup", "rooms.backup.v1"])
-})
+    await servers.stop()
+    await servers.start(3)
+    assert.match((await backup()).stdout, /includes 1 room that .* set aside.*kept as .*rooms\.backup\.v1/s)
+    await backup()
+    assert.include(readFileSync(file, "utf8"), `"version":1,"id":"table"`)
+    assert.equal(readFileSync(`${file}.v1`, "utf8"), complete)
+    assert.deepEqual(readdirSync(directory).sort(), ["rooms.backup", "rooms.backup.v1"])
+  }
+)

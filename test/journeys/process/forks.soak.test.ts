@@ -1,6 +1,6 @@
 /**
  * A newcomer joins three real voters, and the leader and another voter are killed at an arbitrary moment. No node
- * continues from a state older than the remaining voter's. `test/layers/node/mesh/forks.ci.test.ts` runs thousands of these in
+ * continues from a state older than the remaining voter's. `test/layers/node/mesh/forks.long.test.ts` runs thousands of these in
  * virtual time.
  */
 import { strict as assert } from "node:assert"

@@ -175,7 +175,7 @@ describe.skipIf(!hasPostgres).each(storages)("%s (skipped without PostgreSQL)", 
   })
 })
 
-test("a running backup delays an erasure's bytes, and no move", async () => {
+slow(test)("a running backup delays an erasure's bytes, and no move", async () => {
   const servers = await market("SQLite")
   const account = "an-account-to-erase"
   const holders = () =>

@@ -6,6 +6,7 @@ import { beforeAll, describe, expect, onTestFinished, test } from "vitest"
 import { WebSocket } from "ws"
 import { moduleOf, type Target } from "../../../scripts/entryPoints.js"
 import { sessionOf } from "../../layers/clients/sessions/sessionClient.ts"
+import { slow } from "../../setup/slow.ts"
 import { complete, quietly, root, sharedDirectory, succeed } from "./commands.ts"
 import { LightScreen } from "./lightScreen.ts"
 import { eventually, keyHeaderOf, Lan, Run } from "./nodes.ts"
@@ -137,7 +138,7 @@ describe("a project that installs the package", () => {
     assert.equal(node.stderr, "")
   })
 
-  test("imports the broker layers without their drivers, and is told which one to install", () => {
+  slow(test)("imports the broker layers without their drivers, and is told which one to install", () => {
     const program = `
 import { Effect, Layer } from "effect"
 import { BrokerAmqp, BrokerNats, BrokerSession } from "hostless/layers"
@@ -149,7 +150,7 @@ for (const layer of [BrokerAmqp.layer(url), BrokerNats.layer(url), BrokerSession
     assert.deepEqual(output.match(/(?<=npm install )[^"]+/g), ["amqplib", ...Array(2).fill("@nats-io/transport-node")])
   })
 
-  test("can have its game run by the separately installed program", async () => {
+  slow(test)("can have its game run by the separately installed program", async () => {
     const args = ["play", join(project, "own-game.js"), "--headless", "--bots", "1", "--http-port", "0"]
     const node = new Run(args, { GAME_IP: new Lan().nextAddress() }, program)
     await playing(node, 1)
@@ -157,7 +158,7 @@ for (const layer of [BrokerAmqp.layer(url), BrokerNats.layer(url), BrokerSession
     assert.deepEqual([await node.end(), node.stderr], [{ code: 0, signal: null }, ""])
   })
 
-  test("sees real names and readable lines in the stack of an error from the library", () => {
+  slow(test)("sees real names and readable lines in the stack of an error from the library", () => {
     const script = `import { misuse } from "./misuse.js"; try { misuse() } catch ({ stack }) { console.log(stack) }`
     const frames = framesIn(succeed(project, process.execPath, ["--input-type=module", "--eval", script]))
     expect(frames.slice(0, 2)).toMatchObject([
@@ -166,7 +167,7 @@ for (const layer of [BrokerAmqp.layer(url), BrokerNats.layer(url), BrokerSession
     ])
   })
 
-  test("sees real names and readable lines in the stack of an error under hostless serve", async () => {
+  slow(test)("sees real names and readable lines in the stack of an error under hostless serve", async () => {
     const args = [
       "serve",
       "--game",

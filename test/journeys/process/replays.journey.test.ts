@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { test } from "vitest"
 import type { GameRoom, ReplayRoom } from "../../../src/browser/client/index.ts"
+import { firstRowInCi } from "../../setup/slow.ts"
 import { eventually, run, temporaryDirectory } from "./nodes.ts"
 import { hasPostgres, session } from "./postgres.ts"
 import { setup, withToken } from "./setups.ts"
@@ -22,7 +23,7 @@ export default game({
   }
 })`
 
-test.for(["one server", "runners and gateways"] as const)(
+firstRowInCi(test)(["one server", "runners and gateways"] as const)(
   "%s: a replay is whole across a kill, can be exported, and is erased",
   async (name, { skip }) => {
     if (name !== "one server" && !hasPostgres) skip()

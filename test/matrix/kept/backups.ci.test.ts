@@ -3,6 +3,7 @@ import { assert, it } from "vitest"
 import type { Room } from "../../../src/browser/client/index.ts"
 import * as RoomFile from "../../../src/layers/http/rooms/RoomFile.ts"
 import type { Definition } from "../../setup/definition.ts"
+import { slow } from "../../setup/slow.ts"
 import type { Running } from "../harness/Running.ts"
 import { inModes } from "../inModes.ts"
 import type { View } from "../ledger/game.ts"
@@ -29,12 +30,14 @@ const noticesOf = (room: Room): ReadonlyArray<unknown> => {
   return notices
 }
 
-inModes(it)<[Way, Way, Definition]>([
-  ["Raft", "runners", lasting],
-  ["runners", "Raft", lasting],
-  ["runners", "servers", {}],
-  ["servers", "runners", { ...lasting, version: 2 }]
-])("rooms move from %s to %s", async (from, to, rules) => {
+slow(
+  inModes(it)<[Way, Way, Definition]>([
+    ["Raft", "runners", lasting],
+    ["runners", "Raft", lasting],
+    ["runners", "servers", {}],
+    ["servers", "runners", { ...lasting, version: 2 }]
+  ])
+)("rooms move from %s to %s", async (from, to, rules) => {
   const storages = { Ada: browser(), Bo: browser() }
   const keys: Array<[string, string]> = []
   const hasTime = rules.lifetime !== undefined

@@ -1,6 +1,7 @@
 /** A platform rolls a deploy back. Only `--undo-version` discards play. */
 import { assert, it } from "vitest"
 import type { Withdrawal } from "../../../src/server/index.ts"
+import { slow } from "../../setup/slow.ts"
 import type { Running } from "../harness/Running.ts"
 import { inModes } from "../inModes.ts"
 import type { View } from "../ledger/game.ts"
@@ -13,7 +14,7 @@ const options = { release: asServers }
 const closedRooms = async (running: Running): Promise<string> =>
   (await Promise.all(running.nodes.map((node) => running.status(node)))).map((one) => one.closedRooms ?? "").join("")
 
-inModes(it)([["servers", false], ["Raft", false], ["Raft", true], ["runners", true]] as const)(
+slow(inModes(it)([["servers", false], ["Raft", false], ["Raft", true], ["runners", true]] as const))(
   "an older build keeps newer rooms closed, and serves the rest (%s, asleep: %s)",
   (way, sleeps) => {
     const rules = sleeps ? { lifetime: { roomMs: 45_000, seatMs: 40_000 } } : {}

@@ -9,6 +9,7 @@ import { preloaded } from "../../../journeys/process/broken.ts"
 import { projectWith } from "../../../journeys/process/gameFile.ts"
 import { eventually, Lan, RealNode } from "../../../journeys/process/nodes.ts"
 import { postgres } from "../../../journeys/process/postgres.ts"
+import { firstRowInCi } from "../../../setup/slow.ts"
 
 const game = `import { game, move, Schema } from "hostless/games"
 export default game({
@@ -46,7 +47,7 @@ export default {
 const says = (node: RealNode, text: string) =>
   eventually(`"${text}" in the log`, async () => node.stderr.includes(text) || null, { timeoutMs: 60_000 })
 
-test.each(["serve", "play", "runner"])(
+firstRowInCi(test)(["serve", "play", "runner"])(
   "%s outlives stray errors of the server file, but no others",
   async (command) => {
     const [project, lan] = [projectWith({ "game.mjs": game, "server.mjs": server }), new Lan()]

@@ -15,6 +15,7 @@ import type { JournalRow } from "../../../../src/protocol/Registry.ts"
 import type { ClusterStorageError } from "../../../../src/services/cluster/ClusterStorage.ts"
 import { temporaryDirectory } from "../../../journeys/process/nodes.ts"
 import { children } from "../../../setup/children.ts"
+import { slow } from "../../../setup/slow.ts"
 import { dice, group, journalOf, listingOf, open, rowOf, run, takeOver } from "../journals.ts"
 import { queryFromOutside, viewFromOutside } from "./neighbours.ts"
 
@@ -329,7 +330,7 @@ describe("the embedded storage's file", () => {
     assert.deepEqual([await journalOf(storage, "a"), await journalOf(storage, "b")], [rows, []])
   })
 
-  it("holds no bytes of erased or purged rooms, however their rows have moved between pages", async () => {
+  slow(it)("holds no bytes of erased or purged rooms, however their rows have moved between pages", async () => {
     const { bytes, layer } = place()
     const storage = await open(layer)
     const epoch = await takeOver(storage)

@@ -55,11 +55,11 @@ const connections = (c: Classroom) =>
   c.awake.map(({ role, room, tab }) => [role, room!.connection.epoch, room!.connection.node, tab.homes.length])
 
 describe("a move to a new link", () => {
-  it.each([
+  slow(it.each([
     { count: 2, route: "direct" },
     { count: 5, route: "direct" },
     { count: 3, route: "meet" }
-  ])(
+  ]))(
     "does not pause $count tabs on the route $route",
     ({ count, route }) =>
       inClassroom({ isMeet: true, replicas: 2 }, async (c) => {
@@ -158,7 +158,7 @@ describe("a move to a new link", () => {
       await c.check()
     })
 
-  it.each([[0, "host"], [40, "host"], [40, "moderator"]] as const)(
+  slow(it.each([[0, "host"], [40, "host"], [40, "moderator"]] as const))(
     "survives a crash %i ms into it, of the %s",
     crashDuringMove
   )

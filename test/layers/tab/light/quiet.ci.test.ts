@@ -180,14 +180,17 @@ slow(it)(
     })
 )
 
-it("in real-time play, traffic replaces most heartbeats and a silent host is replaced as fast as ever", () =>
-  inParty(3, { game: moving }, async ({ c, count }) => {
-    const rate = await count(2)
-    expect(rate(/P1>P2 heartbeat/)).toBe(5)
-    expect(rate(/P2>P1 (?!flow control)/)).toBeLessThan(68)
-    expect(rate(/P2>P1 flow control/)).toBeLessThan(5)
-    expect(await failoverMs(c, "crash")).toBeLessThan(600)
-  }))
+slow(it)(
+  "in real-time play, traffic replaces most heartbeats and a silent host is replaced as fast as ever",
+  () =>
+    inParty(3, { game: moving }, async ({ c, count }) => {
+      const rate = await count(2)
+      expect(rate(/P1>P2 heartbeat/)).toBe(5)
+      expect(rate(/P2>P1 (?!flow control)/)).toBeLessThan(68)
+      expect(rate(/P2>P1 flow control/)).toBeLessThan(5)
+      expect(await failoverMs(c, "crash")).toBeLessThan(600)
+    })
+)
 
 slow(it)(
   "a light client gets about one message per view, and sends almost none",

@@ -58,7 +58,7 @@ describe("a light client", () => {
   }
   slow(it)("repeats its held input if it was away during the move", among({}, holdsInput))
   it("outlives a replica that crashes", among({}, outlives("crash", spareMs)))
-  it("outlives a replica whose player leaves", among({}, outlives("leave", spareMs)))
+  slow(it)("outlives a replica whose player leaves", among({}, outlives("leave", spareMs)))
   slow(it)("outlives its replica before it has a spare", among({}, outlives("close", 0)))
   slow(it)("outlives its replica as a spectator", among({}, outlives("close", spareMs), { spectate: true }))
   slow(it)("outlives its replica with prediction", among({ prediction: true }, outlives("crash", spareMs)))
@@ -93,7 +93,7 @@ describe("a light client", () => {
     light.crash()
     await c.until("the match pauses", () => server.room!.match?.stage !== "playing", 3_000)
   }
-  it("plays a match through a promotion and a demotion", among(matchOf(4), keepsPlaying))
+  slow(it)("plays a match through a promotion and a demotion", among(matchOf(4), keepsPlaying))
   slow(it)("does so in a game without step", among({ ...matchOf(4), ...stepless }, keepsPlaying))
 
   slow(it)(
@@ -202,32 +202,35 @@ describe("a light client", () => {
     })
   )
 
-  it("plays through a change of host behind a symmetric NAT, and without WebRTC", () =>
-    inClassroom({ game: witness(), isMeet: true, replicas: 2 }, async (c) => {
-      await c.join(3)
-      const [behindNat, without] = [c.open(), c.open()]
-      const isAt = ({ tab }: Pupil, homes: Array<number>) => homes.some((home) => tab.homes.includes(home))
-      c.internet.reach = (...homes) => isAt(without, homes) ? null : isAt(behindNat, homes) ? "turn" : "direct"
-      const expectRoutes = () =>
-        assert.deepEqual(
-          [behindNat, without].map(({ role, status }) => [
-            role,
-            ...new Set(status!.routes!.peers.flatMap(({ route }) => route ?? []))
-          ]),
-          [["light", "turn"], ["light", "meet"]]
-        )
-      await c.settle(2)
-      const seen = observe(c, without)
-      await c.world.sleep(spareMs)
-      expectRoutes()
-      c.host!.crash()
-      await c.act()
-      await c.world.sleep(10_000)
-      await seen.check()
-      expectRoutes()
-      assert.equal(viewOf(without).gone.length, 1)
-      assert.deepEqual(seen.epochs, [without.room!.connection.epoch])
-    }))
+  slow(it)(
+    "plays through a change of host behind a symmetric NAT, and without WebRTC",
+    () =>
+      inClassroom({ game: witness(), isMeet: true, replicas: 2 }, async (c) => {
+        await c.join(3)
+        const [behindNat, without] = [c.open(), c.open()]
+        const isAt = ({ tab }: Pupil, homes: Array<number>) => homes.some((home) => tab.homes.includes(home))
+        c.internet.reach = (...homes) => isAt(without, homes) ? null : isAt(behindNat, homes) ? "turn" : "direct"
+        const expectRoutes = () =>
+          assert.deepEqual(
+            [behindNat, without].map(({ role, status }) => [
+              role,
+              ...new Set(status!.routes!.peers.flatMap(({ route }) => route ?? []))
+            ]),
+            [["light", "turn"], ["light", "meet"]]
+          )
+        await c.settle(2)
+        const seen = observe(c, without)
+        await c.world.sleep(spareMs)
+        expectRoutes()
+        c.host!.crash()
+        await c.act()
+        await c.world.sleep(10_000)
+        await seen.check()
+        expectRoutes()
+        assert.equal(viewOf(without).gone.length, 1)
+        assert.deepEqual(seen.epochs, [without.room!.connection.epoch])
+      })
+  )
 
   slow(it)(
     "spreads over the replicas after a burst, and then stays",

@@ -2,7 +2,6 @@
 import { Context, Effect, Logger } from "effect"
 import { assert, describe } from "vitest"
 import { Election } from "../../../../src/services/Election.ts"
-import { slow } from "../../../setup/slow.ts"
 import { inTime, settledOn, unbroken } from "./checks.ts"
 import { advance, agreedHost, idOf, makeCluster, stateOf, statusOf, type TestNode } from "./cluster.ts"
 
@@ -42,7 +41,7 @@ for (const election of ["bully", "raft"] as const) {
         yield* unbroken(left)
       }))
 
-    slow(inTime)(
+    inTime(
       "admits restarted nodes, whichever node is asked and whatever they have played since",
       () =>
         Effect.gen(function*() {

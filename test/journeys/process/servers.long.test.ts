@@ -1,7 +1,7 @@
 /** Servers and thin clients: real processes on loopback, as users start them. */
 import { afterEach, assert, describe, it } from "vitest"
 import type { RoomSummary } from "../../../src/protocol/Session.ts"
-import { rarely, slow } from "../../setup/slow.ts"
+import { rarely } from "../../setup/slow.ts"
 import { soaked } from "../../setup/soak.ts"
 import { stopwatch } from "./machine.ts"
 import {
@@ -152,7 +152,7 @@ describe("a cluster of servers", () => {
     })
   })
 
-  slow(it)("that does not exist is waited for with advice, and is not listed", async () => {
+  it("that does not exist is waited for with advice, and is not listed", async () => {
     const net = lan = new Lan()
     const waiting = net.join({ args: ["--ui", "none"] })
     const { code, stderr } = await net.rooms()
@@ -163,7 +163,7 @@ describe("a cluster of servers", () => {
     await waiting.kill()
   })
 
-  slow(it)("reports invalid requests", async () => {
+  it("reports invalid requests", async () => {
     const { net, servers } = await serve(1)
     await untilAll("a host", servers, (status) => status.role === "host")
     const odd = net.join({ args: ["--ui", "none", "--set", "seats=9"] })

@@ -1,7 +1,6 @@
 /** Networks that pass streams but block datagrams, between some nodes and in some directions. */
 import { Effect } from "effect"
 import { assert, describe } from "vitest"
-import { slow } from "../../../setup/slow.ts"
 import { inTime, settledOn, unbroken } from "./checks.ts"
 import { advance, idOf, makeCluster, statusOf } from "./cluster.ts"
 
@@ -14,7 +13,7 @@ describe("no host is deposed when datagrams are blocked but links work", () => {
   } as const
   for (const [name, blocked] of Object.entries(ways)) {
     for (const latencyMs of [1, 40]) {
-      const define = blocked.length > 1 && latencyMs === 40 ? inTime : slow(inTime)
+      const define = blocked.length > 1 && latencyMs === 40 ? inTime : inTime
       define(`${name}, ${latencyMs} ms apart`, () =>
         Effect.gen(function*() {
           const cluster = yield* makeCluster({ latencyMs })

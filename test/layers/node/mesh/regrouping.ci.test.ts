@@ -4,14 +4,17 @@
  */
 import { Context, Effect } from "effect"
 import { assert } from "vitest"
+import { source } from "../../../../src/core/data/Random.ts"
 import { GroupDisk } from "../../../../src/layers/consensus/group/RaftGroupStorageMemory.ts"
 import { MemoryDisk } from "../../../../src/layers/storage/journal/JournalMemory.ts"
 import { type Epoch, GroupId } from "../../../../src/protocol/Ids.ts"
 import type { Reign } from "../../../../src/protocol/Reign.ts"
 import type { RaftGroupStorageService } from "../../../../src/services/consensus/RaftGroupStorage.ts"
 import { Election } from "../../../../src/services/Election.ts"
+import type { ClusterSettings } from "../../../../src/services/node/ClusterConfig.ts"
 import { PeerLinks } from "../../../../src/services/PeerLinks.ts"
 import { slow } from "../../../setup/slow.ts"
+import { seedsOr } from "../../../setup/soak.ts"
 import { inTime } from "./checks.ts"
 import { advance, agreedHost, idOf, lostOf, makeCluster, stateOf, statusOf } from "./cluster.ts"
 
@@ -28,8 +31,8 @@ class SlowDisk extends GroupDisk {
 }
 
 /** A cluster whose first `count` nodes play, and whose machines keep only an identity and a journal. */
-const playing = Effect.fnUntraced(function*(count: number) {
-  const cluster = yield* makeCluster({ settings: { quorum: true, preempt: false } })
+const playing = Effect.fnUntraced(function*(count: number, settings: Partial<ClusterSettings> = {}) {
+  const cluster = yield* makeCluster({ settings: { quorum: true, preempt: false, ...settings } })
   const journals = new Map([1, 2, 3].map((n) => [n, new MemoryDisk()]))
   const stored = new Map<number, Reign>()
   let shown: { readonly seed: number; readonly clock: number } | null = null
@@ -175,3 +178,34 @@ inTime("a node that takes an invitation applies nothing more from its old host",
     yield* advance(500)
     assert.strictEqual((yield* stateOf(invited)).seq, seq)
   }))
+
+const patient = { suspectAfterMs: 8_000, stallMs: 8_000, stalledAfterMs: 16_000, handoverMs: 8_000, beatEveryMs: 100 }
+
+for (const seed of seedsOr([1, 2], 100)) {
+  slow(inTime)(`all return on a machine that keeps stalling them, seed ${seed}`, () =>
+    Effect.gen(function*() {
+      const random = source(seed)
+      const upTo = (max: number) => Math.floor(random() * max)
+      const { cluster, kill, start } = yield* playing(3, { ...upTo(3) > 0 && patient, preempt: upTo(2) === 0 })
+      yield* kill(1, 2, 3)
+      const scaleMs = [100, 500, 2_000][upTo(3)]!
+      yield* Effect.forEach(
+        [1, 2, 3],
+        Effect.fnUntraced(function*(n) {
+          yield* advance(upTo(2 * scaleMs))
+          const node = yield* start(n, { disk: new SlowDisk(upTo(scaleMs)) })
+          for (let stalls = 0; stalls < 12; stalls++) {
+            yield* advance(upTo(scaleMs / 4))
+            yield* cluster.freeze(node)
+            yield* advance(upTo(scaleMs))
+            yield* cluster.thaw(node)
+          }
+        }),
+        { concurrency: "unbounded" }
+      )
+      for (let seconds = 0; seconds < 60 && (yield* agreedHost(cluster.live())) === null; seconds++) {
+        yield* advance(1_000)
+      }
+      assert.isNotNull(yield* agreedHost(cluster.live()))
+    }))
+}

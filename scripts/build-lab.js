@@ -50,9 +50,15 @@ const chapterOf = (file) => {
       },
       // The lab contains only these pages, so other links become plain text.
       link({ href, tokens }) {
-        const page = resolve(file, "..", href.replace(/#.*/, ""))
+        const [path, section] = href.split("#")
+        const page = path === "" ? file : resolve(file, "..", path)
         const words = this.parser.parseInline(tokens)
-        return pages.includes(page) ? `<a href="#chapter=${basename(page, ".md")}">${words}</a>` : words
+        const fields = new URLSearchParams({ chapter: basename(page, ".md"), ...section && { section } })
+        return pages.includes(page) ? `<a href="#${fields}">${words}</a>` : words
+      },
+      heading({ depth, text: title, tokens }) {
+        const id = title.toLowerCase().replace(/[^\w -]/g, "").replaceAll(" ", "-")
+        return `<h${depth} id="${id}">${this.parser.parseInline(tokens)}</h${depth}>`
       },
       image: () => ""
     }

@@ -9,6 +9,8 @@ import type { Labelled } from "./Labels.ts"
 const row = 21
 /** The minimum vertical drop of an arrow. */
 const fall = 20
+/** The room below a lost message's label, so that no other label covers its cross. */
+const belowLoss = 30
 
 export interface Placed extends Labelled {
   y: number
@@ -35,6 +37,7 @@ export class Axis {
     ])
     const free = new Map<number, number>()
     const said = new Map<number, Placed>()
+    let clearY = 0
     for (const { atMs, isArrival, one } of ends.sort((a, b) => a.atMs - b.atMs)) {
       const { lane, to } = one.entry
       const last = said.get(lane)
@@ -45,7 +48,8 @@ export class Axis {
         one.y = one.copy === "first" && last !== undefined ? last.y : this.next(atMs)
       } else {
         const lanes = covers(lane, one.text)
-        one.y = this.next(atMs, ...lanes.map((at) => (free.get(at) ?? 0) + row / 3))
+        one.y = this.next(atMs, clearY, ...lanes.map((at) => (free.get(at) ?? 0) + row / 3))
+        if (one.entry.isLost && one.entry.endMs! <= now.atMs) clearY = one.y + belowLoss
         for (const at of lanes) free.set(at, one.y + row * 2 / 3)
         said.set(lane, one)
       }

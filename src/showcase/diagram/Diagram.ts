@@ -30,6 +30,9 @@ const footers = { host: "host", peer: "follower", electing: "no host", stopped: 
 /** Estimated rather than measured, so that the layout is the same in every browser. */
 const widthOf = (label: string): number => 12 + 6.1 * label.length + 2.2 * label.replace(/[^A-Z]/g, "").length
 
+/** Puts a space before every word, so that "vote" is not found in "pre-vote". */
+const wordsOf = (text: string): string => ` ${text.replaceAll("(", "")}`
+
 export class Diagram {
   readonly shapes: Array<Shape> = []
   readonly axis: Axis
@@ -69,10 +72,12 @@ export class Diagram {
     this.cuts()
   }
 
-  /** The position of the topmost text that contains this one and is drawn in full below the names and the cuts. */
+  /** The position of the topmost text that contains these words and is drawn in full below the names and the cuts. */
   yOf(quote: string): number | null {
     const found = this.shapes.flatMap((shape) =>
-      shape._tag === "text" && shape.y >= head + strip + 9 && shape.text.includes(quote) ? [shape.y] : []
+      shape._tag === "text" && shape.y >= head + strip + 9 && wordsOf(shape.text).includes(wordsOf(quote))
+        ? [shape.y]
+        : []
     )
     return found.length === 0 ? null : Math.min(...found)
   }

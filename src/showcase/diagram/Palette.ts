@@ -13,7 +13,7 @@ const light = {
   beat: "#b23f78",
   state: "#241f31",
   fault: "#c9391f",
-  broken: "#c9391f",
+  broken: "#241f31",
   lanes: ["#2468b4", "#1c7546", "#b4530a", "#a8327f", "#0b7580", "#6d3bc4", "#6b6b00", "#8a4b38", "#4b5d78", "#241f31"],
   terms: ["#9cc7f0", "#f3c66b", "#a4d9a0", "#f0a9c8", "#c5b3f2", "#8fd8d2"]
 }
@@ -33,7 +33,7 @@ const dark: Palette = {
   beat: "#f58cbe",
   state: "#f4ecdc",
   fault: "#ff7a5c",
-  broken: "#ff7a5c",
+  broken: "#f4ecdc",
   lanes: ["#74b4ff", "#5cc98c", "#ffa45c", "#f58cd0", "#52d0db", "#c0a0ff", "#cfcf52", "#dba08c", "#a3b6d4", "#f4ecdc"],
   terms: ["#28598c", "#805c0e", "#2c6b36", "#8a3460", "#5a429c", "#176862"]
 }

@@ -1,5 +1,14 @@
 /** The meaning of a link to the lab. Its fragment holds the chapter, the scenario with its seed, and the time. */
-import { timeMaxMs } from "./Scenario.ts"
+import { differsOnlyInSeed, timeMaxMs } from "./Scenario.ts"
+
+export type Part = "diagram" | "screens" | "states"
+
+/** What a text is about. It must be in view while the reader is at that text. */
+export interface Subject {
+  readonly parts: ReadonlyArray<Part>
+  /** What the text quotes from the diagram or from the nodes' states. */
+  readonly quotes: ReadonlyArray<string>
+}
 
 /** One idea of a chapter: the moment of the scenario's `step` line number `index`, and the text that explains it. */
 export interface Step {
@@ -8,8 +17,8 @@ export interface Step {
   readonly scenario: string
   readonly index: number
   readonly html: string
-  /** What the text quotes from the diagram or from the nodes' states. */
-  readonly quotes: ReadonlyArray<string>
+  /** That of the text, and then that of its answer, if it asks a question. */
+  readonly subjects: ReadonlyArray<Subject>
 }
 
 export interface Chapter {
@@ -30,6 +39,8 @@ export interface Destination<C> {
   readonly step: number | null
   readonly scenario: string
   readonly atMs: number | undefined
+  /** The id of a heading in the chapter. */
+  readonly section: string | null
 }
 
 export const freePlay = "seed 1\nnodes 5\nelection bully"
@@ -44,7 +55,8 @@ export const destinationOf = <C extends Outline>(fragment: string, chapters: Rea
   const given = fields.get("scenario")?.trim()
   const at = Number(fields.get("at") ?? NaN)
   const atMs = at >= 0 && at <= timeMaxMs ? at : undefined
-  const isGiven = ({ scenario }: Pick<Step, "scenario">): boolean => given === undefined || scenario === given
+  const isGiven = ({ scenario }: Pick<Step, "scenario">): boolean =>
+    given === undefined || differsOnlyInSeed(scenario, given)
   // A visitor without a link starts at the first lesson.
   const isOfLesson = given !== undefined || fields.toString() === ""
   const chapter = chapters.find((one) =>
@@ -52,7 +64,8 @@ export const destinationOf = <C extends Outline>(fragment: string, chapters: Rea
   )
   const steps = chapter?.steps ?? []
   const step = fields.has("step") ? Number(fields.get("step")) - 1 : atMs === undefined ? steps.findIndex(isGiven) : -1
+  const section = fields.get("section")
   return steps[step] !== undefined && isGiven(steps[step])
-    ? { chapter, step, scenario: steps[step].scenario, atMs }
-    : { chapter, step: null, scenario: given ?? chapter?.scenario ?? freePlay, atMs }
+    ? { chapter, step, scenario: given ?? steps[step].scenario, atMs, section }
+    : { chapter, step: null, scenario: given ?? chapter?.scenario ?? freePlay, atMs, section }
 }

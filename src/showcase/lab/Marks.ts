@@ -2,12 +2,14 @@
 import { Diagram, type Sheet } from "../diagram/Diagram.ts"
 import type { Outlook } from "../diagram/Labels.ts"
 import { cardsAt } from "./Cards.ts"
+import type { Subject } from "./Links.ts"
 import type { Tape } from "./Tape.ts"
 
 const heights = Array.from({ length: 26 }, (_, at) => 160 + 20 * at)
 
-/** The quotes that the nodes' states do not show. */
-export const marksOf = (quotes: ReadonlyArray<string>, tape: Tape, { nowMs, show }: Outlook): ReadonlyArray<string> => {
+/** The quotes that are not found in the nodes' states. Those count only if they are part of the subject. */
+export const marksOf = ({ parts, quotes }: Subject, tape: Tape, { nowMs, show }: Outlook): ReadonlyArray<string> => {
+  if (!parts.includes("states")) return quotes
   const texts = cardsAt(tape, nowMs, show.includes("input"))
     .flatMap(({ commit, facts, progress, role, timer }) => [role, facts, timer?.text ?? "", commit, progress])
   return quotes.filter((quote) => !texts.some((text) => text.includes(quote)))

@@ -62,6 +62,8 @@ export interface Scenario {
   readonly show: ReadonlyArray<Kind>
   readonly zoom: number
   readonly openMs: number | null
+  /** How much the screens enlarge the area around the thin client's square. */
+  readonly magnify: number
 }
 
 /** The longest scenario, in characters. */
@@ -81,7 +83,8 @@ const usual: Scenario = {
   actions: [],
   show: ["election", "sync", "log"],
   zoom: 300,
-  openMs: null
+  openMs: null,
+  magnify: 1
 }
 
 const microsecondsPer = (unit = ""): number =>
@@ -129,7 +132,7 @@ export const endsWait = ({ targets, text = "" }: Action, lane: number, label: st
   (targets.length === 0 || targets.includes(lane)) && wordsOf(label).join(" ").startsWith(text)
 
 const lineOf = ([first, ...words]: ReadonlyArray<string>): Partial<Scenario> | Action | string => {
-  const count = (name: "batch" | "nodes" | "seed" | "zoom", min: number, max: number) => {
+  const count = (name: "batch" | "magnify" | "nodes" | "seed" | "zoom", min: number, max: number) => {
     const value = Number(words.join(" ") || NaN)
     return Number.isInteger(value) && value >= min && value <= max
       ? { [name]: value }
@@ -154,6 +157,8 @@ const lineOf = ([first, ...words]: ReadonlyArray<string>): Partial<Scenario> | A
       return waitOf(words)
     case "zoom":
       return count(first, zooms[0]!, zooms.at(-1)!)
+    case "magnify":
+      return count(first, 1, 5)
     case "election":
       return some("elections", elections)
     case "show":
@@ -163,7 +168,7 @@ const lineOf = ([first, ...words]: ReadonlyArray<string>): Partial<Scenario> | A
   }
   const atMs = msOf(first?.replace(/^\+/, ""))
   return Number.isNaN(atMs)
-    ? "a line must start with seed, nodes, game, batch, election, show, zoom, open, when, or a time such as 2.5s or +10ms"
+    ? "a line must start with seed, nodes, game, batch, election, show, zoom, magnify, open, when, or a time such as 2.5s or +10ms"
     : actionOf(atMs, words)
 }
 
@@ -204,3 +209,5 @@ export const stepsIn = ({ actions }: Scenario): number => {
 /** Replaces all lines that start with the word `first` by a single new line. */
 export const withLine = (text: string, first: string, rest: string): string =>
   [`${first} ${rest}`, ...text.split(lineBreak).filter((line) => wordsOf(line)[0] !== first)].join("\n")
+
+export const differsOnlyInSeed = (a: string, b: string): boolean => withLine(a, "seed", "") === withLine(b, "seed", "")

@@ -116,6 +116,44 @@ describe.skipIf(findChromium() === null)("the lab", () => {
     }
   )
 
+  it("keeps the reader's seed through the steps and a reload, and leads back to a step that was left", async () => {
+    const { errors, page } = await open(`${await startLab()}#chapter=simulation&step=3`, {
+      reducedMotion: "reduce",
+      viewport: { width: 1366, height: 768 }
+    })
+    const scenario = page.getByRole("textbox", { name: "Scenario" })
+    const isAt = (time: string) => page.getByRole("timer").getByText(time).waitFor()
+    await page.getByLabel("All controls").check()
+    await scenario.fill((await scenario.inputValue()).replace("seed 1", "seed 7"))
+    await page.getByRole("button", { name: "Run", exact: true }).click()
+    await page.getByText("This is seed 7").waitFor()
+    await isAt("6.000")
+    await page.getByRole("button", { name: "Back" }).click()
+    await page.reload()
+    await page.getByLabel("All controls").check()
+    await isAt("3.000")
+    assert.include(await scenario.inputValue(), "seed 7")
+
+    const leaveBy = [
+      () => page.locator(".story li button").first().click(),
+      () => page.locator(".diagram canvas").hover().then(() => page.mouse.wheel(0, -200)),
+      () => page.getByRole("button", { name: "Kill" }).click()
+    ]
+    for (const leave of leaveBy) {
+      await leave()
+      await page.getByRole("button", { name: "Return to the step" }).click()
+      await page.getByText("This is seed 7").waitFor()
+      await isAt("3.000")
+    }
+    await page.getByRole("button", { name: "Use seed 1" }).click()
+    assert.include(await scenario.inputValue(), "seed 1")
+
+    await page.getByRole("link", { name: "the exercises" }).click()
+    const { y } = (await page.getByRole("heading", { name: "Exercises" }).boundingBox())!
+    assert.isBelow(y, 100)
+    assert.isEmpty(errors)
+  })
+
   it("draws a real cluster whose host is killed: in a node's page, and from its trace", async () => {
     const nodes = await new Lan().startAll(4, { bots: 1 })
     const ids = (await untilAll("one host", nodes, settled)).map(({ peerId }) => peerId)

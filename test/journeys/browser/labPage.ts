@@ -50,6 +50,27 @@ export const textsInView = (page: Page): Promise<ReadonlyArray<string>> =>
     return [...drawn.map(({ text }) => text), ...states.map(({ innerText }) => innerText)]
   })
 
+/** The parts of which enough is on the screen and not covered, such as `<states>`. */
+export const partsInView = (page: Page): Promise<ReadonlyArray<string>> =>
+  page.evaluate(() => {
+    /** How many of its rows of pixels are visible, and how many it has. */
+    const rowsOf = (selector: string): readonly [number, number] => {
+      const element = document.querySelector(selector)!
+      const { height, left, top, width } = element.getBoundingClientRect()
+      const rows = Array.from(
+        { length: height / 4 },
+        (_, at) => document.elementFromPoint(left + width / 2, top + 4 * at + 2)
+      )
+      return [4 * rows.filter((found) => element.contains(found)).length, height]
+    }
+    const isWhole = ([visible, height]: readonly [number, number]) => height >= 50 && visible >= height - 8
+    return [
+      ...isWhole(rowsOf(".screens")) ? ["<screens>"] : [],
+      ...isWhole(rowsOf(".states ul")) ? ["<states>"] : [],
+      ...rowsOf(".diagram canvas")[0] >= 100 ? ["<diagram>"] : []
+    ]
+  })
+
 export const saved = async (page: Page, what: string): Promise<{ readonly path: string; readonly text: string }> => {
   const [download] = await Promise.all([page.waitForEvent("download"), page.getByLabel("Save").selectOption(what)])
   const path = await download.path()

@@ -11,7 +11,7 @@ export const follow = (guide: Guide): void => {
   const { atMs, chapter, scenario, step } = destinationOf(location.hash, chapters)
   const { player } = guide
   guide.enter(chapter)
-  if (step !== null) return guide.go(step)
+  if (step !== null) return guide.go(step, scenario)
   if (player.open(scenario, atMs)) return
   const { notice } = player
   player.open(freePlay)
@@ -28,5 +28,13 @@ export const linkOf = ({ chapter, isOnStep, player, step }: Guide): string => {
 }
 
 /** Writes the step into the URL, so that a reload returns to it. */
-export const remember = ({ chapter, step }: Guide): void =>
-  history.replaceState(null, "", `#${new URLSearchParams({ chapter: chapter!.name, step: `${step! + 1}` })}`)
+export const remember = ({ chapter, current, scenario, step }: Guide): void => {
+  const fields = { chapter: chapter!.name, step: `${step! + 1}`, ...scenario !== current!.scenario && { scenario } }
+  history.replaceState(null, "", `#${new URLSearchParams(fields)}`)
+}
+
+/** Scrolls to the heading that the URL names, if any. */
+export const showSection = (): void => {
+  const { section } = destinationOf(location.hash, chapters)
+  if (section !== null) document.getElementById(section)?.scrollIntoView()
+}

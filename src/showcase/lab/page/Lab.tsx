@@ -6,61 +6,15 @@ import { Story } from "../../diagram/Story.tsx"
 import type { Chapter } from "../Links.ts"
 import { heightFor, marksOf } from "../Marks.ts"
 import * as Address from "./Address.ts"
-import { chapters } from "./Address.ts"
 import { Button } from "./controls.tsx"
 import { Files } from "./Files.tsx"
 import type { Guide } from "./Guide.ts"
+import { GuideCard } from "./GuideCard.tsx"
 import { tickMs, type WithPlayer } from "./Player.ts"
 import { FaultPanel, ScenarioForm } from "./Sidebar.tsx"
 import { Stage } from "./Stage.tsx"
 import { States } from "./States.tsx"
 import { useStepInView } from "./useStepInView.ts"
-
-/** The text of the current step, and the buttons that move through a chapter. */
-const GuideCard = ({ guide }: { readonly guide: Guide }): JSX.Element => {
-  const { chapter, current, player, step } = guide
-  const { length } = chapter!.steps
-  const following = chapters[chapters.indexOf(chapter!) + 1]
-  const go = (to: number) => () => {
-    guide.go(to)
-    Address.remember(guide)
-  }
-  if (step === null || current === undefined) {
-    return (
-      <section className="guide">
-        <Button className="strong" onPress={go(0)}>Start the chapter</Button>
-        <p className="quiet">The lab shows the moment from your link.</p>
-      </section>
-    )
-  }
-  return (
-    <section className="guide" aria-label="Guided steps">
-      <nav className="row">
-        <Button shortcut="PageUp" isDisabled={step === 0} onPress={go(step - 1)}>Back</Button>
-        <span className="quiet" title={`Step ${step + 1} of ${length}`}>{step + 1}/{length}</span>
-        <label>
-          <input
-            type="checkbox"
-            checked={player.hasControls}
-            onChange={({ target }) => player.set({ hasControls: target.checked })}
-          />All controls
-        </label>
-        <Button
-          className="strong"
-          shortcut="PageDown"
-          hint={step + 1 < length ? "" : `Go on to ${following!.title}.`}
-          onPress={step + 1 < length ? go(step + 1) : () => location.hash = `chapter=${following!.name}`}
-        >
-          {step + 1 < length ? "Next" : "Finish"}
-        </Button>
-      </nav>
-      <div aria-live="polite">
-        <h2>{current.title}</h2>
-        <div key={step} className="prose" dangerouslySetInnerHTML={{ __html: current.html }} />
-      </div>
-    </section>
-  )
-}
 
 const ChapterText = memo(({ chapter, player }: WithPlayer & { readonly chapter: Chapter }): JSX.Element => {
   const next = Address.chapters[Address.chapters.indexOf(chapter) + 1]
@@ -79,15 +33,15 @@ const ChapterText = memo(({ chapter, player }: WithPlayer & { readonly chapter: 
 })
 
 /** The height that the diagram needs for the current step. Undefined unless the step points at marks in it. */
-const useHeightFor = ({ current, player: { scenario, tape, text } }: Guide) => {
-  const nowMs = current?.scenario === text ? tape.steps[current.index] : undefined
+const useHeightFor = ({ current, isInLesson, player: { scenario, tape }, subject }: Guide) => {
+  const nowMs = isInLesson ? tape.steps[current!.index] : undefined
   return useMemo(() => {
-    if (current === undefined || nowMs === undefined) return undefined
+    if (subject === undefined || nowMs === undefined) return undefined
     const outlook = { nowMs, show: scenario.show, zoom: scenario.zoom, marked: [] }
-    const marks = marksOf(current.quotes, tape, outlook)
+    const marks = marksOf(subject, tape, outlook)
     if (marks.length === 0) return undefined
     return (width: number) => heightFor(marks, tape, outlook, { width, palette: palettes.light })
-  }, [current, nowMs, scenario, tape])
+  }, [nowMs, scenario, subject, tape])
 }
 
 export const Lab = ({ guide }: { readonly guide: Guide }): JSX.Element => {
@@ -97,13 +51,17 @@ export const Lab = ({ guide }: { readonly guide: Guide }): JSX.Element => {
   const neededHeight = useHeightFor(guide)
   useStepInView(guide)
   const { outlook, tape: { recording } } = player
-  const hasControls = player.hasControls || guide.current?.scenario !== player.text || player.isFile
+  const hasControls = player.hasControls || !guide.isInLesson
   const headlines = recording.story.filter(({ atMs, kind, role }) =>
     atMs <= outlook.nowMs && (role === "host" || kind === "fault" || kind === "broken")
   )
   const reveal = (entry: Entry | undefined) => {
     player.pick(entry)
     if (entry) player.travel(Math.min(outlook.nowMs, (entry.endMs ?? entry.atMs) + tickMs / 4))
+  }
+  const run = (text: string) => {
+    guide.run(text)
+    if (guide.isInLesson) Address.remember(guide)
   }
   return (
     <>
@@ -128,7 +86,7 @@ export const Lab = ({ guide }: { readonly guide: Guide }): JSX.Element => {
       </header>
       <main
         className={hasControls ? undefined : "guided"}
-        data-points-at={neededHeight === undefined ? "states" : "diagram"}
+        data-subject={guide.subject?.parts.join(" ")}
         style={{ "--lanes": recording.lanesAt(outlook.nowMs).length } as CSSProperties}
       >
         {chapter && (
@@ -144,7 +102,7 @@ export const Lab = ({ guide }: { readonly guide: Guide }): JSX.Element => {
           {hasControls && !player.isFile && <FaultPanel player={player} />}
           {!player.isFile && <States player={player} />}
           <Story recording={recording} outlook={outlook} onPick={reveal} />
-          {hasControls && !player.isFile && <ScenarioForm player={player} />}
+          {hasControls && !player.isFile && <ScenarioForm player={player} onRun={run} />}
         </div>
         <p className="notice" role="alert">
           {player.notice && (

@@ -80,6 +80,8 @@ export class Player {
   goal: {
     readonly atMs: number
     readonly find?: () => number
+    /** The `step` line that it leads to. */
+    readonly step?: number
     readonly glide?: { readonly fromMs: number; wallMs?: number }
   } | null = null
   version = 0
@@ -207,6 +209,7 @@ export class Player {
     this.travel(knownMs ?? tape.untilMs + stepMaxMs)
     this.goal = {
       ...this.goal!,
+      step,
       find: () => this.tape.steps[step] ?? Infinity,
       ...(glides && !reducedMotion.matches && { glide: { fromMs: nowMs } })
     }

@@ -88,10 +88,14 @@ export const FaultPanel = ({ player }: WithPlayer): JSX.Element => {
   )
 }
 
-export const ScenarioForm = ({ player }: WithPlayer): JSX.Element => (
+interface FormProps extends WithPlayer {
+  readonly onRun: (text: string) => void
+}
+
+export const ScenarioForm = ({ onRun, player }: FormProps): JSX.Element => (
   <form
     className="scenario"
-    onSubmit={(event) => [event.preventDefault(), player.open(new FormData(event.currentTarget).get("text") as string)]}
+    onSubmit={(event) => [event.preventDefault(), onRun(new FormData(event.currentTarget).get("text") as string)]}
   >
     <header className="row">
       <h2>Scenario</h2>

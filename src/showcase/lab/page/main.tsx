@@ -1,4 +1,5 @@
 /** The entry point of the lab's page. */
+import { flushSync } from "react-dom"
 import { createRoot } from "react-dom/client"
 import "../../page/styles/base.css"
 import * as Address from "./Address.ts"
@@ -13,7 +14,11 @@ import { Player } from "./Player.ts"
 const player = new Player()
 const guide = new Guide(player)
 Address.follow(guide)
-addEventListener("hashchange", () => [Address.follow(guide), scrollTo(0, 0)])
+addEventListener("hashchange", () => {
+  flushSync(() => Address.follow(guide))
+  scrollTo(0, 0)
+  Address.showSection()
+})
 addEventListener("keydown", pressByKey)
 addEventListener("dragover", (event) => event.preventDefault())
 addEventListener("drop", (event) => [event.preventDefault(), openFile(player, event.dataTransfer?.files[0])])
@@ -21,6 +26,7 @@ requestAnimationFrame(function frame(nowMs) {
   requestAnimationFrame(frame)
   player.frame(nowMs)
 })
-createRoot(document.getElementById("lab")!).render(<Lab guide={guide} />)
+flushSync(() => createRoot(document.getElementById("lab")!).render(<Lab guide={guide} />))
+Address.showSection()
 // Service workers need HTTPS or localhost. Elsewhere the lab still works, but cannot be reloaded offline.
 navigator.serviceWorker?.register("offline.js").catch(() => {})

@@ -242,7 +242,7 @@ export class Run {
     this.recorder.note({
       lane,
       kind: "broken",
-      label: `promise ${promise} broken`,
+      label: `BROKEN: promise ${promise}`,
       detail: `Broken: ${promises[promise]}. ${detail}`.slice(0, 600)
     })
   }

@@ -164,7 +164,9 @@ const write = (): void => {
   byId("trip").textContent = `${figures.tripMs.toFixed(0)} ms`
   byId("state").textContent = receiver.id === null
     ? "relay unreachable, retrying…"
-    : `${settings.method}, ${settings.updatesPerSecond} updates per second`
+    : `${settings.method}, ${settings.updatesPerSecond} ${
+      settings.updatesPerSecond === 1 ? "update" : "updates"
+    } per second`
   chart.draw()
 }
 

@@ -73,8 +73,8 @@ export const CommittedRequest = Schema.Union(
     "take",
     TakeSeat.pick("room", "tokenHash", "profile", "proof", "next", "account", "alias", "replaces").fields
   ),
-  /** A seat's client has disconnected (`away`) or left for good (`leave`). */
-  Schema.TaggedStruct("quit", { room: RoomId, seat: SeatId, for: Schema.Literal("away", "leave") }),
+  /** See `QuitSeat`. `load` changes no room. */
+  Schema.TaggedStruct("quit", { room: RoomId, seat: SeatId, for: Schema.Literal("away", "leave", "load") }),
   /** Opens the room unless it already exists. */
   Schema.TaggedStruct("open", {
     room: RoomId,

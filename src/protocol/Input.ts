@@ -92,8 +92,11 @@ export const SeatRefused = Schema.TaggedStruct("seat-refused", {
 })
 export type SeatRefused = typeof SeatRefused.Type
 
-/** The seat's client has disconnected (`away`) or left for good (`leave`). */
-export const QuitSeat = Schema.TaggedStruct("quit-seat", { ...ofSeat, for: Schema.Literal("away", "leave") })
+/**
+ * The seat's client has disconnected (`away`) or left for good (`leave`). With `load`, the absent player's page is loading from
+ * the sender, which need not have served the seat.
+ */
+export const QuitSeat = Schema.TaggedStruct("quit-seat", { ...ofSeat, for: Schema.Literal("away", "leave", "load") })
 
 export const InputMessage = Schema.Union(
   SeatInputs,

@@ -497,7 +497,7 @@ export class ConnectedRoom implements Room {
     } else if (output._tag === "behind") this.behind(output.detail)
     else if (output._tag === "seated") this.seated(output.seat)
     else if (output._tag === "passed" && output.message._tag === "cluster") {
-      if (this.setup.relocate === undefined) this.opening.nodes.learn(output.message.elsewhere)
+      this.opening.nodes.learn(output.message.elsewhere)
       if (this.opening.tab === null) this.avoidance.check()
     } else if (output._tag === "passed" && output.message._tag === "busy") this.turnedAway(output.message.cause)
     else if (output._tag === "passed" && output.message._tag === "queued") {

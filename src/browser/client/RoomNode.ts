@@ -1,5 +1,5 @@
 /** A room's node: whether it fits the app, its link, when to leave it, and how to find another. */
-import * as NodeLink from "../../core/client/session/NodeLink.ts"
+import type * as NodeLink from "../../core/client/session/NodeLink.ts"
 import { sleep } from "../webrtc/Clock.ts"
 import type { Client, ClientEvents } from "./Client.ts"
 import { ClientError } from "./ClientError.ts"
@@ -55,7 +55,7 @@ interface Seeker {
   error: ClientError | null
 }
 
-/** Returns the function that looks for the room's next node. With `relocate`, it moves the page there instead. */
+/** Returns the function that looks for the room's next node. If none admits the page, it tries to `relocate`. */
 export const seekerOf =
   (room: Seeker, nodes: Opening["nodes"], relocate: Options["relocate"]): ClientEvents["seek"] => async (link) => {
     const { clock, cluster, connection } = room.client
@@ -73,14 +73,20 @@ export const seekerOf =
         if (isFull) await sleep(clock, busyPauseMs)
       }
     }
-    if (relocate !== undefined) {
-      if (!NodeLink.seeks(link)) return null
+    /** Loads another node's page. If the navigation fails, reconnecting continues after a pause. */
+    const relocated = async (): Promise<boolean> => {
       for (const other of cluster?.elsewhere ?? []) {
-        if (!await relocate(other)) continue
+        if (!await relocate?.(other)) continue
         connection.put({ _tag: "refuge", name: other.name })
-        // The page is navigating. If that fails, reconnecting continues after this pause.
-        return sleep(clock, backoffMs.max).then(() => null)
+        await sleep(clock, backoffMs.max)
+        return true
       }
+      return false
+    }
+    if (relocate !== undefined) {
+      // A page from this node lacks the rules in force too.
+      if (room.client.session.node?.deploy.lacksRules === true && await relocated()) return null
+      if (link.standing._tag === "ended" && link.standing.why === "walled") nodes.demote(connection.endpoint!)
     }
     if (room.error?.reason === "version") await sleep(clock, backoffMs.first * 2)
     const found = await nodes.find().catch((error: unknown) =>
@@ -88,6 +94,8 @@ export const seekerOf =
     )
     if (room.isClosed) return null
     const failure = found instanceof ClientError ? found : null
+    const isRefused = failure?.reason === "origin" || failure?.reason === "key"
+    if (relocate !== undefined && isRefused && await relocated()) return null
     room.error = failure ?? room.error
     connection.slackMs = 2 * nodes.answerMs
     connection.put({ _tag: "alone", door: failure === null ? "open" : doors[failure.reason] ?? null })

@@ -32,7 +32,11 @@ export interface SessionDetails {
   readonly link: NodeLink
   readonly node: typeof Welcome.Type | null
   readonly cluster: Cluster | null
+  /** The page of the node that is being used or tried, with its key. @internal */
+  readonly page?: string | null
   readonly lastChange: HostChanged | null
+  /** Whether play has been undone, and `onRollback` is about to report it. @internal */
+  readonly isRollbackOwed?: boolean
   /** The requested room, and its latest view. */
   readonly room: RoomId | null
   readonly view: RoomView | null

@@ -26,14 +26,15 @@ export interface SessionOptions
   /** As for `connect`: a player who gets no seat spectates, and takes one as soon as it is free. */
   readonly spectate?: "if-full" | undefined
   /**
-   * For a page that navigates to another node's page when its own node is gone, instead of only connecting there. It is
-   * called for each other node until it resolves to true. Take `savedSeat` along.
+   * The session connects to another node when its own is gone. This is for when that is not enough, because the others refuse
+   * this page's origin or its node lacks the rules in force. It is called for each other node until it resolves to true, and
+   * should navigate to that node's page. Take `savedSeat` along.
    */
   readonly relocate?: ((to: Elsewhere) => Promise<boolean>) | undefined
 }
 
 const detailsOf = (
-  { client, notices: { lastChange }, queue }: ConnectedRoom,
+  { client, notices: { isOwed, lastChange }, queue }: ConnectedRoom,
   party: Party | undefined
 ): SessionDetails => {
   const { clock, cluster, link, play: { ledger, mispredicted, seat, shown }, session } = client
@@ -41,7 +42,9 @@ const detailsOf = (
     link,
     node: session.node,
     cluster: seenFrom(party, cluster),
+    page: client.connection.endpoint?.link ?? null,
     lastChange,
+    isRollbackOwed: isOwed,
     room: session.room,
     view: shown?.view ?? null,
     epoch: shown?.epoch ?? null,

@@ -253,6 +253,11 @@ export interface SceneDescription<Input = any, View = any, PrivateView = any> {
   readonly roomOptions?: RoomOptions
   /** For games of matches: returns the winning seat, or null until there is one. */
   readonly winner?: (view: View) => number | null
+  /**
+   * For drop-in games: the whole length of the current break between rounds in milliseconds, or 0 during play. A page whose node
+   * has died uses such a break to load another node's page.
+   */
+  readonly breakMs?: (view: View) => number
   /** A short description of how to win. */
   readonly goal?: Told<string, View>
 }

@@ -24,6 +24,7 @@ import { NodeIdentity } from "../../services/network/NodeIdentity.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
 import { runner } from "../../services/node/Supervisor.ts"
 import { Supervision } from "../host/faults/Supervision.ts"
+import { LoadingPlayers } from "./LoadingPlayers.ts"
 import { LocalActions, requestOf, senderOf } from "./LocalActions.ts"
 import { LocalView } from "./LocalView.ts"
 import * as Moderating from "./Moderating.ts"
@@ -103,6 +104,7 @@ export const make = Effect.fnUntraced(
     const { barred } = roomNotices
     const acting = { game, replica: { ...replica, barred }, run: yield* runner("action sender") }
     const spectators = new Map<RoomId, LocalActions>()
+    const loading = new LoadingPlayers(replica, server, yield* Effect.scope)
     const { giveUpOrphans, isOutdated, take } = yield* SeatsHeld.make(
       replica,
       server,
@@ -178,9 +180,11 @@ export const make = Effect.fnUntraced(
         }),
       take: (room, player) =>
         Effect.map(take(room, player), (held) => {
+          loading.arrived(room, player.clientToken ?? player.token)
           const ownIn = viewer(player.token, player.renewal)
           return { ...held, own: ownIn, privateView: (shown) => ownIn(shown)?.privateView ?? null }
         }),
+      holdSeat: loading.hold,
       isOutdated,
       ...seatQueries(replica),
       ...roomRequests(replica, server),

@@ -7,7 +7,7 @@ import type { Fault } from "../../core/client/session/State.ts"
 import type { Player } from "../../core/client/session/State.ts"
 import type { ReceivedView as ShownView } from "../../core/client/session/Views.ts"
 import type { EndReason } from "../../protocol/Event.ts"
-import type { RoomId, SeatId, Seq } from "../../protocol/Ids.ts"
+import type { RoomId, SeatId, SeatToken, Seq } from "../../protocol/Ids.ts"
 import type { NumberedInput } from "../../protocol/Input.ts"
 import type { Act, RoomOptions } from "../../protocol/Match.ts"
 import type { Measure } from "../../protocol/Moderation.ts"
@@ -170,6 +170,11 @@ export interface Client {
    * indefinitely for a host, and for a suspended room to resume. If the scope closes without `leave`, the seat is kept for that token for `seatKeptMs`.
    */
   readonly take: (room: RoomId, player: Player) => Effect.Effect<HeldSeat, SeatError, Scope.Scope>
+  /**
+   * Tells the host that this token's player is loading a page, so that the seat is kept for a minute longer. It returns at once.
+   * A client of a remote server lacks it.
+   */
+  readonly holdSeat?: (room: RoomId, token: SeatToken) => Effect.Effect<void>
   /**
    * Opens a room with the given game options unless it already exists, and completes once it exists. Validate the
    * options first: with invalid options the room never opens.

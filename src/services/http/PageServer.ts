@@ -5,6 +5,7 @@
 import { Context, type Effect, Schema, type Scope } from "effect"
 import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from "node:http"
 import type { Duplex } from "node:stream"
+import type { SeenCluster } from "../../core/network/admission/ClusterOrigins.ts"
 import type { Source } from "../../core/network/admission/Source.ts"
 import type { PlayerKey } from "../../protocol/Invitation.ts"
 import type { PageSession } from "../../protocol/Moving.ts"
@@ -51,8 +52,11 @@ export interface PageSocket {
    * `#ticket=…` in this node's page URL.
    */
   readonly keep: (session: PageSession) => Effect.Effect<string>
-  /** Redeems a ticket for the stored state. Returns null if the ticket is used, expired or unknown. */
-  readonly collect: (ticket: string) => Effect.Effect<PageSession | null>
+  /**
+   * Redeems a ticket for the stored state. Returns null if the ticket is used, expired or unknown. If the first caller names
+   * itself as `claimant`, it can repeat the call.
+   */
+  readonly collect: (ticket: string, claimant?: string) => Effect.Effect<PageSession | null>
   /** The user's custom scene module, or null. */
   readonly scene: string | null
   /** The directory of the user's own app, which is served in place of the built-in page. */
@@ -61,6 +65,8 @@ export interface PageSocket {
   readonly allowEmbed?: ReadonlyArray<string> | undefined
   /** Whether a request with this `Origin` header may open a WebSocket. */
   readonly allowsOrigin?: (origin: string | undefined) => boolean
+  /** Allows the origins of this cluster's pages from now on. */
+  readonly meet: (cluster: SeenCluster) => void
   /** The directory of the built browser client, or null if it was not found. */
   readonly webRoot: string | null
   /** Identifies a request's source for rate limits and quotas. `remote` is the connection's remote address. */

@@ -20,12 +20,14 @@ import { isShowing } from "../../protocol/RoomName.ts"
 import type { BotLevel, Welcome } from "../../protocol/Session.ts"
 import type { RoomView } from "../../protocol/View.ts"
 import { Controls } from "./controls/Controls.ts"
+import { AddressBar } from "./net/AddressBar.ts"
 import type { Carried } from "./net/Carried.ts"
 import { type Arrival, leaveAt, withCarried } from "./net/Moving.ts"
 import { pageInfo } from "./net/PageInfo.ts"
 import * as Place from "./net/Place.ts"
 import { Notices } from "./Notices.ts"
 import * as Evening from "./play/Evening.ts"
+import { affordableLoad, quickLoadMs } from "./play/FreeMoment.ts"
 import { Replaying } from "./play/Replaying.ts"
 import { RoomDisplay } from "./RoomDisplay.ts"
 import { loadRules } from "./rules/loadRules.ts"
@@ -35,6 +37,8 @@ import * as state from "./state.ts"
 import { reducedMotion, theme } from "./theme.ts"
 import { words } from "./words/words.ts"
 
+const moveAgainMs = 1_000
+
 export class Controller {
   readonly controls: Controls
   readonly sounds: Sounds
@@ -42,6 +46,15 @@ export class Controller {
   readonly replaying: Replaying
   private readonly display: RoomDisplay
   private readonly notices: Notices
+  private readonly addressBar: AddressBar
+  /** The seat to resume once the scene has loaded. The node holds it meanwhile, so no point is played unseen. */
+  private awaitedSeat: SavedSeat | null = null
+  /** Whether the player has filled in something in the lobby. */
+  private hasTyped = false
+  /** When the current break between rounds ends, or null during play. */
+  private breakEndsAtMs: number | null = null
+  /** The page of the node that has last welcomed this one. */
+  private welcomedBy: SessionDetails["page"] = null
   private known: SessionDetails | null = null
   private about: Promise<Response> | null = null
   /** How the latest frame was predicted, for the debug panel. */
@@ -79,10 +92,18 @@ export class Controller {
       sit: (room, profile) => this.enter(room, "joining", () => session.join({ room, ...profile })),
       lobby: (room) => this.enter(room, "lobby")
     })
+    this.addressBar = new AddressBar(session, {
+      affordableLoad: () => this.affordableLoad(),
+      moveTo: (page, isWanted) => this.moveTo(page, isWanted)
+    })
     const { moved } = arrival
     if (moved !== null) Place.rememberProfile(moved.profile)
     const seat = moved === null ? session.savedSeat : moved.token === null ? null : { ...moved, token: moved.token }
-    if (seat !== null) this.resume({ ...seat, seen: moved === null ? undefined : arrival.carried?.seen })
+    const own = arrival.carried?.scores.find((line) => line.own)
+    if (seat !== null && own !== undefined) this.notices.seat.seated(seat.token, own.seat, performance.now())
+    if (seat === null) Place.forgetArrival()
+    if (seat !== null && session.tab !== null) this.resume(seat)
+    else if (seat !== null) this.awaitScene({ ...seat, seen: moved === null ? undefined : arrival.carried?.seen })
     else if (moved !== null) this.watch(moved.room)
     else if (Place.demoUrl() !== null) this.watch(mainRoom)
     if (arrival.carried !== null) this.notices.restore(arrival.carried)
@@ -101,6 +122,7 @@ export class Controller {
     requestAnimationFrame(this.frame)
     // Turning a phone changes the field's shape, and a committed game may send no view for a long time.
     addEventListener("resize", () => this.display.describe())
+    addEventListener("input", () => this.hasTyped = true)
     if (session.tab === null) this.replaying.start()
   }
 
@@ -109,6 +131,7 @@ export class Controller {
   /** Takes a seat. With `options`, first creates the room if it does not exist. */
   join(room: RoomId, profile: Profile, options: RoomOptions | null = null): void {
     Place.rememberProfile(profile)
+    this.hasTyped = false
     this.enter(room, "joining", () => this.session.join({ room, ...profile, options: options ?? undefined }))
   }
 
@@ -179,14 +202,39 @@ export class Controller {
     return this.session.request(path, { method, body })
   }
 
-  /**
-   * Navigates to another node's page instead of only changing the socket, so that a reload, the scene and the HTTP API keep
-   * working. Resolves to false if that node does not accept this page.
-   */
-  async moveTo(page: string): Promise<boolean> {
+  /** Loads another node's page, with the seat. Resolves to false if that node does not accept it. */
+  async moveTo(page: string, isWanted = (): boolean => true): Promise<boolean> {
     const address = await Effect.runPromise(leaveAt(page, this.seatToMove()))
-    if (address !== null) location.replace(withCarried(address, this.carried()))
-    return address !== null
+    if (address === null || !isWanted()) return false
+    location.replace(withCarried(address, this.carried()))
+    return true
+  }
+
+  /** Loads the page afresh, from the node that is in use. */
+  private readonly reload = (): void => {
+    const { other } = this.addressBar
+    if (other === null) return location.reload()
+    void this.moveTo(other).then((isMoving) => isMoving || setTimeout(this.reload, moveAgainMs))
+  }
+
+  private affordableLoad(): ReturnType<typeof affordableLoad> {
+    const { cluster, link, seat, view } = this.session.details
+    if (link.standing._tag !== "open" || view === null || cluster?.host == null) return null
+    // The demo answers only the pages of its living nodes.
+    if (this.get(state.demoUrl) !== null) return "any"
+    const { refusal, stance } = this.get(state.presence)
+    const summary = cluster.rooms.find(({ room }) => room === view.room)
+    const others = Object.entries(view.seats).filter(([one, { away }]) => Number(one) !== seat && !away).length
+    const isReading = !this.notices.isSettled || refusal !== null || document.querySelector("dialog[open]") !== null
+    return affordableLoad({
+      stance,
+      stage: view.match?.stage ?? null,
+      isBetweenRounds: performance.now() + quickLoadMs <= (this.breakEndsAtMs ?? 0),
+      canOthersPlay: others >= (view.match === null ? 1 : summary?.seatsMin ?? 1),
+      isHidden: document.hidden,
+      isBusy: (isReading && !document.hidden) || isShowing(view.room) || this.get(state.match)?.wants === true ||
+        (stance === "lobby" && this.hasTyped)
+    })
   }
 
   private get room(): RoomId | null {
@@ -199,12 +247,23 @@ export class Controller {
 
   private async loadScene(game: string): Promise<void> {
     const scene = await this.field.load(game, () => this.ask("game"))
+    // The node that served this page is gone, and with it the scene.
+    if (scene === null && this.addressBar.other !== null) return this.reload()
+    if (scene !== null) this.session.use(scene)
+    // A download that has failed is repeated after the next welcome, and the seat is held until then.
+    const isDownloadDue = scene === null && this.session.details.link.standing._tag !== "open"
+    if (this.awaitedSeat !== null && !isDownloadDue) this.resume(this.awaitedSeat)
     if (scene === null) return this.notices.abandonMove()
-    this.session.use(scene)
     this.display.describe()
     this.display.updatePlayers()
     if (scene.game.View !== undefined) return
-    await loadRules(game, () => this.ask("game"), (rules) => this.session.useRules(rules))
+    await loadRules(game, () => this.ask("game"), (rules) => this.session.useRules(rules), this.reload)
+  }
+
+  private awaitScene(seat: SavedSeat): void {
+    Place.rememberProfile(seat.profile)
+    this.awaitedSeat = seat
+    this.set(state.presence, { stance: "joining", room: seat.room, refusal: null })
   }
 
   /** An invalid input is reported and dropped, and the scene keeps running. */
@@ -249,6 +308,7 @@ export class Controller {
     const { room, session: { savedSeat } } = this
     const profile = Place.profile()
     if (room === null || isShowing(room) || this.get(state.presence).stance === "lobby") return null
+    if (this.awaitedSeat !== null) return Struct.omit(this.awaitedSeat, "seen")
     return savedSeat ?? (profile && { room, token: null, profile })
   }
 
@@ -263,6 +323,8 @@ export class Controller {
     isMuted: this.get(state.muted),
     node: this.get(state.node)?.name ?? words.halt.thisNode,
     epoch: this.session.details.epoch ?? this.get(state.cluster)?.epoch ?? 0,
+    wasConnected: this.session.details.link.standing._tag === "open" && this.session.details.view !== null,
+    ...this.awaitedSeat?.seen && { seen: this.awaitedSeat.seen },
     ...this.session.details.view && { seen: Struct.pick(this.session.details.view, "clock", "lineage", "seq") }
   })
 
@@ -277,7 +339,7 @@ export class Controller {
       this.set(state.link, link.standing)
       this.notices.updateBanner(nowMs)
     }
-    if (node !== null && node !== before?.node) this.welcomed(node)
+    if (node !== null && node !== before?.node) this.welcomed(node, now)
     if (cluster !== null && cluster !== before?.cluster) {
       this.notices.told = true
       this.set(state.cluster, cluster)
@@ -295,14 +357,19 @@ export class Controller {
       if (before?.view != null) this.clearRefusal(before.view, view)
       this.display.viewed()
       this.notices.viewed(nowMs)
+      const breakMs = this.field.scene?.breakMs?.(view.game) ?? 0
+      this.breakEndsAtMs = breakMs > 0 ? this.breakEndsAtMs ?? nowMs + breakMs : null
     }
     this.set(state.pingMs, this.session.room?.connection.pingMs ?? null)
+    this.addressBar.follow()
   }
 
   /** Between tabs, the session queues for a seat and gives it up by itself. */
   private followSeat({ awaitsSeat, room, seat }: SessionDetails): void {
     const { refusal, stance } = this.get(state.presence)
     if (room !== this.room) return
+    const token = seat === null ? undefined : this.session.savedSeat?.token
+    if (seat !== null && token !== undefined) this.notices.seat.seated(token, seat, performance.now())
     if (seat !== null && (stance === "joining" || (stance === "watching" && refusal !== null))) this.seated()
     else if (awaitsSeat && (stance === "joining" || stance === "playing")) this.refused("started")
   }
@@ -315,19 +382,31 @@ export class Controller {
 
   private readonly failed = (error: unknown): void => {
     const reason = error instanceof ClientError ? error.reason : "invalid"
-    if (reason === "game") location.reload()
-    else if (error instanceof ClientError && error.isOutdated) this.notices.reload = reloadForUpdate()
+    const isOutdated = error instanceof ClientError && error.isOutdated
+    if (reason === "game") this.reload()
+    else if (isOutdated && this.addressBar.other !== null) {
+      this.notices.reload = "reloading"
+      this.reload()
+    } else if (isOutdated) this.notices.reload = reloadForUpdate()
     else if (reason === "busy") this.notices.botRefused()
     else if (reason in words.refusals) this.refused(reason as keyof typeof words.refusals)
     else if (reason !== "cancelled") this.field.report(error)
   }
 
-  private welcomed(node: typeof Welcome.Type): void {
+  private welcomed(node: typeof Welcome.Type, { epoch, page }: SessionDetails): void {
+    const before = this.get(state.node)
+    if (this.session.tab === null && page != null) {
+      if (before !== null && before.peerId !== node.peerId && page !== this.welcomedBy) {
+        this.notices.switched({ node: before.name, epoch: epoch ?? 0 })
+      }
+      this.welcomedBy = page
+      this.set(state.isHere, Place.isAtThisMachine(new URL(page)))
+    }
     // If the request fails, the connection has broken too, and the next welcome asks again.
     void this.pageInfo().then(({ resumes }) => this.notices.resumes = resumes === true, () => {})
     this.set(state.node, node)
     // Browsers cache failed module imports, so only a reload fetches the scene again.
-    if (this.get(state.sceneError) !== null) return location.reload()
+    if (this.get(state.sceneError) !== null) return this.reload()
     void this.replaying.look(true)
     if (this.field.scene === null) void this.loadScene(node.game)
   }
@@ -335,6 +414,7 @@ export class Controller {
   private refused(reason: keyof typeof words.refusals): void {
     const detail = words.refusals[reason]
     this.notices.abandonMove()
+    this.notices.seatRefused(reason === "started" || reason === "full")
     if (reason === "started") return this.set(state.presence, { stance: "watching", room: this.room, refusal: detail })
     this.set(state.presence, {
       stance: reason === "token" ? "elsewhere" : "lobby",
@@ -350,6 +430,9 @@ export class Controller {
       this.set(state.scores, [])
     }
     this.set(state.presence, { stance, room, refusal: null })
+    if (stance !== "joining") this.notices.seat.released()
+    this.awaitedSeat = null
+    Place.forgetArrival()
     request().catch(this.failed)
   }
 

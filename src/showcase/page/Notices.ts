@@ -6,18 +6,21 @@ import type { HostChanged } from "../../protocol/Session.ts"
 import type { Carried } from "./net/Carried.ts"
 import type { PageInfo } from "./net/PageInfo.ts"
 import * as Place from "./net/Place.ts"
-import { bannerOf, newest, type Situation, waitingAfterMs } from "./play/Banner.ts"
+import { bannerOf, goodForMs, newest, type Situation, waitingAfterMs } from "./play/Banner.ts"
 import { BotDepartures } from "./play/BotDepartures.ts"
 import * as Evening from "./play/Evening.ts"
 import * as Halt from "./play/Halt.ts"
 import { isSame } from "./play/MatchShown.ts"
 import { isMuted, Measures } from "./play/Measures.ts"
+import { OwnSeat } from "./play/OwnSeat.ts"
 import type { RoomDisplay } from "./RoomDisplay.ts"
 import type { Sounds } from "./sound/Sounds.ts"
 import * as state from "./state.ts"
 import { words } from "./words/words.ts"
 
 const reignsMax = 32
+
+type Departure = Pick<Carried, "epoch" | "node">
 
 export class Notices {
   private lost: Situation["lost"] = null
@@ -32,8 +35,10 @@ export class Notices {
   private refusal: Situation["measure"] = null
   private changed: Situation["changed"] = null
   private moved: Required<Situation>["moved"] = null
-  /** The state from before a move, until the game is visible again and the banner can explain it. */
-  private unexplained: Carried | null = null
+  /** The node that the page has left, until the game is visible again and the banner can explain that. */
+  private unexplained: Departure | null = null
+  private isExplaining = false
+  readonly seat = new OwnSeat({ read: Place.heldSeat, write: Place.rememberHeldSeat })
   private readonly measures = new Measures()
   private readonly botDepartures = new BotDepartures()
 
@@ -50,6 +55,22 @@ export class Notices {
     if (view === null) return
     this.measures.viewed(view, nowMs)
     this.botDepartures.viewed(view, nowMs)
+  }
+
+  /** `isGone`: the seat has expired, and no other is free. Every other refusal explains itself. */
+  seatRefused(isGone: boolean): void {
+    if (isGone && !this.seat.isKept(null)) this.seat.lostAtMs = performance.now()
+    this.changed = null
+    this.seat.released()
+  }
+
+  /** Whether the player has had the time to read about the latest interruption. */
+  get isSettled(): boolean {
+    const nowMs = performance.now()
+    const movedAtMs = this.moved === null ? -Infinity : this.moved === "arriving" ? nowMs : this.moved.atMs
+    const kind = this.registry.get(state.banner)?.kind
+    return this.unexplained === null && !this.isExplaining && nowMs - movedAtMs >= goodForMs && kind !== "good" &&
+      kind !== "loss"
   }
 
   botRefused(): void {
@@ -69,13 +90,14 @@ export class Notices {
       this.lost = { notice, atMs: performance.now() }
       this.unshown = null
     }
-    if (this.unexplained !== null) void this.explainMove(this.unexplained)
+    if (this.moved === "arriving") this.moved = null
+    if (this.unexplained !== null && silentMs <= waitingAfterMs) void this.explainMove(this.unexplained)
   }
 
   /** Shows what the previous page showed, until this one has caught up. */
   restore(carried: Carried): void {
     this.moved = "arriving"
-    this.unexplained = carried
+    this.unexplained = carried.wasConnected === true ? null : carried
     this.registry.set(state.lastFrame, carried.frame)
     this.registry.set(state.aspect, carried.aspect)
     this.registry.set(state.goal, carried.goal)
@@ -84,6 +106,11 @@ export class Notices {
     this.registry.set(state.reigns, carried.reigns)
     this.registry.set(state.evening, carried.evening)
     Place.rememberEvening(Evening.toText(carried.evening))
+  }
+
+  /** The session has connected to another node. */
+  switched(from: Departure): void {
+    this.unexplained ??= from
   }
 
   /** The game may never appear after a move, so the page stops showing the old one. */
@@ -123,17 +150,29 @@ export class Notices {
       measure: newest(newest(this.measures.last, this.botDepartures.last), this.refusal),
       moved: this.moved,
       changed: this.changed,
+      isIntact: this.isIntact,
+      seatLostAtMs: this.seat.lostAtMs,
+      isSeated: this.session.details.seat !== null,
       lost: this.lost
     }, nowMs)
     if (!isSame(halt, this.registry.get(state.halt))) this.registry.set(state.halt, halt)
     if (!isSame(banner, this.registry.get(state.banner))) this.registry.set(state.banner, banner)
   }
 
-  /** The host change that made this page move was announced before it arrived, so the page asks for it. */
-  private async explainMove({ epoch, node }: Carried): Promise<void> {
+  private get isIntact(): boolean {
+    const { epoch, isRollbackOwed, seat } = this.session.details
+    const isSeen = this.changed !== null && epoch !== null && epoch >= this.changed.notice.epoch
+    return isSeen && isRollbackOwed !== true && this.unshown === null && this.seat.isKept(seat)
+  }
+
+  /** The host change that made this page leave its node was announced before it arrived, so the page asks for it. */
+  private async explainMove({ epoch, node }: Departure): Promise<void> {
     this.unexplained = null
+    this.isExplaining = true
     const { lastChange } = await this.pageInfo().catch(() => ({ lastChange: undefined }))
-    const isMissed = lastChange !== undefined && lastChange.epoch > epoch && this.changed === null &&
+    this.isExplaining = false
+    const isMissed = lastChange !== undefined && lastChange.epoch > epoch &&
+      lastChange.epoch !== this.changed?.notice.epoch &&
       (lastChange.room ?? this.session.details.room) === this.session.details.room
     const atMs = performance.now()
     if (isMissed) this.hostChanged(lastChange, atMs)
@@ -157,7 +196,7 @@ export class Notices {
     return Halt.ofLink({
       link,
       node: node?.name ?? null,
-      isHere: Place.isAtThisMachine,
+      isHere: this.registry.get(state.isHere),
       others: (cluster?.nodes ?? []).flatMap(({ name, self, state }) => self || state !== "up" ? [] : [name]),
       plays: this.session.details.seat !== null,
       seatKeptMs: node?.seatKeptMs ?? null,

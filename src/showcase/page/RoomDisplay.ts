@@ -125,7 +125,7 @@ export class RoomDisplay {
     const { tab } = this.session
     if (tab !== null) return tab.isOwn?.(node.peerId) ? words.machines.this : this.deviceOf(node.name)
     const seats = this.servers.has(node.peerId) ? {} : this.session.details.view?.seats ?? {}
-    return machineOf(node, seats, Place.isAtThisMachine)
+    return machineOf(node, seats, this.registry.get(state.isHere))
   }
 
   /** Between tabs, a node goes by its player's name. */

@@ -6,6 +6,7 @@ import type { RoomId } from "../../protocol/Ids.ts"
 import type { ModerationView } from "../../protocol/Moderation.ts"
 import type { Cluster, HostChanged, Welcome } from "../../protocol/Session.ts"
 import type { Programme, Showing } from "../../protocol/Showing.ts"
+import { isAtThisMachine } from "./net/Place.ts"
 import type { Banner } from "./play/Banner.ts"
 import type { Evening } from "./play/Evening.ts"
 import type { Halt } from "./play/Halt.ts"
@@ -27,6 +28,8 @@ export interface Presence {
 const kept = <A>(initial: A) => Atom.keepAlive(Atom.make<A>(initial))
 
 export const link = kept<SessionDetails["link"]["standing"]>({ _tag: "connecting" })
+/** Whether the browser runs on the same machine as the node that it uses. */
+export const isHere = kept(isAtThisMachine(globalThis.location))
 /** The node's welcome message. */
 export const node = kept<typeof Welcome.Type | null>(null)
 export const cluster = kept<Cluster | null>(null)

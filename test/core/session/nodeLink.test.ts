@@ -17,19 +17,16 @@ const say = (...inputs: ReadonlyArray<NodeLink.Input>): string => {
 const open: NodeLink.Input = { _tag: "opened" }
 
 describe("a page's link to its node", () => {
-  it("reconnects when it breaks, and looks for another node after two attempts", () => {
+  it("reconnects when it breaks, and may end at another node's page", () => {
     assert.strictEqual(say(), "connecting")
     assert.strictEqual(say(open), "open")
     assert.strictEqual(say(open, broke), "lost")
-    assert.isFalse(NodeLink.seeks(after(open, broke, failed)))
-    assert.isTrue(NodeLink.seeks(after(open, broke, failed, failed)))
     assert.strictEqual(say(open, broke, failed, failed, { _tag: "refuge", name: "Bo" }), "moving")
     assert.strictEqual(say(open, broke, failed, failed, alone(null), open), "open")
   })
 
   it("ends at once if the node announced its shutdown and no other node answers", () => {
     const left: NodeLink.Input = { _tag: "broke", left: true }
-    assert.isTrue(NodeLink.seeks(after(open, left)))
     assert.strictEqual(say(open, left, alone(null)), "left")
     assert.strictEqual(say(open, left, { _tag: "refuge", name: "Bo" }), "moving")
     assert.strictEqual(say(open, left, alone(null), failed, alone("key")), "renewed", "somebody has started it since")

@@ -98,7 +98,7 @@ describe.skipIf(findChromium() === null)("pages on real nodes", () => {
 
   const refuges = [["that shares", ["--share"]], ["of the same machine that does not share", []]] as const
   it.each(refuges)(
-    "a page of the killed node moves to another %s, keeps its seat and shows the host change",
+    "a page of the killed node connects to another %s, keeps its seat and shows the host change",
     async (_, args) => {
       const net = lan()
       await net.startAll(2, { bots: 1, args: [...args, "--no-preempt"], env: relaxed() })
@@ -107,7 +107,7 @@ describe.skipIf(findChromium() === null)("pages on real nodes", () => {
       await until(page, ({ elsewhere }) => elsewhere.length > 0)
       const told = until(page, ({ banner }) => banner?.endsWith("is now the host. Nothing was lost."))
       await Promise.all([told, host.kill()])
-      assert.isTrue(page.url().startsWith(other.url))
+      assert.isTrue(page.url().startsWith(host.url))
       await until(page, (shown) => shown.seat !== null)
       assert.strictEqual(await known(page, (shown) => shown.seat), seat)
       const status = await other.status()

@@ -12,7 +12,7 @@ import { slow } from "../../setup/slow.ts"
 import { browsing, comes, isDrawn, isNear, join, known, tokenOf, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 import * as Proxy from "./fixture/proxy.ts"
-import { type Fixture, type FixtureOptions, nodes, start } from "./fixture/server.ts"
+import { type Fixture, type FixtureOptions, nodes, refuseOrigin, start } from "./fixture/server.ts"
 import { Taps } from "./fixture/taps.ts"
 import { Walk } from "./fixture/walk.ts"
 
@@ -359,11 +359,12 @@ describe.skipIf(findChromium() === null)("the page", () => {
   })
 
   slow(it)(
-    "moves with its seat, last frame, scores and tally to another node's page when its own node dies",
+    "moves with its seat, last frame, scores and tally to another node's page if it cannot connect there",
     async () => {
       const fixture = await serve()
-      await fixture.another("127.0.0.2")
+      const other = await fixture.another("127.0.0.2")
       const { page } = await open(fixture.page)
+      await refuseOrigin(page, other)
       const seat = await join(page)
       await until(page, ({ view }) => view !== null)
       await page.locator("canvas").waitFor()
@@ -403,6 +404,7 @@ describe.skipIf(findChromium() === null)("the page", () => {
     const fixture = await serve({ bots: 1, share: true })
     const other = await fixture.another("127.0.0.2")
     const { page } = await open("about:blank")
+    await refuseOrigin(page, other)
     const asked: Array<string> = []
     page.on("request", (request) => asked.push(request.url().replace(/#.*/, ""), request.headers()["referer"] ?? ""))
     await page.goto(fixture.sharedPage!)

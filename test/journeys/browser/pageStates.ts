@@ -9,7 +9,7 @@ import type { GatherState } from "../../../src/showcase/games/gather/Schemas.ts"
 import type { PongState } from "../../../src/showcase/games/pong/Schemas.ts"
 import { english } from "../../../src/showcase/page/words/English.ts"
 import { type Browsing, isDrawn, join, tokenOf, until } from "./browsing.ts"
-import { type Fixture, type FixtureOptions, nodes, start } from "./fixture/server.ts"
+import { type Fixture, type FixtureOptions, nodes, refuseOrigin, start } from "./fixture/server.ts"
 
 const colors = ["#e8503a", "#3fa35b", "#3f9bdc", "#8257d4", "#ea5f8b", "#70809a"]
 
@@ -154,6 +154,7 @@ const states: { readonly [name: string]: State } = {
     reach: async ({ another, kill }, page) => {
       const other = await another("127.0.0.2")
       await until(page, ({ elsewhere }) => elsewhere.length > 0)
+      await refuseOrigin(page, other)
       // A 204 response keeps the browser on the current page.
       await page.route(new URL("/", other.page).href, (route) => route.fulfill({ status: 204 }))
       await kill()
@@ -208,7 +209,7 @@ const states: { readonly [name: string]: State } = {
     plays: true,
     bots: 3,
     reach: async ({ another, kill }, page) => {
-      await another("127.0.0.2")
+      await refuseOrigin(page, await another("127.0.0.2"))
       await until(page, ({ elsewhere }) => elsewhere.length > 0)
       await page.locator(".canvas canvas").waitFor()
       await isDrawn(page)

@@ -91,7 +91,7 @@ describe.skipIf(findChromium() === null).each(soaked([3], [3, 5]))("Raftian on %
     await attack(leader, others[0]!)
     await Promise.all(players.map((player) => hp(player, others[0]!, 70)))
 
-    // Otherwise the leader's page moves to another node, and its city is away only for a moment.
+    // Otherwise the leader's page connects to another node, and its city is away only for a moment.
     await leader.page.route("**/*", (route) => route.abort())
     await Promise.all([
       ...others.map((player, i) => attack(player, others[(i + 1) % others.length]!)),

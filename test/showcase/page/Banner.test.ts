@@ -13,6 +13,9 @@ const calm: Situation = {
   isMuted: false,
   measure: null,
   changed: null,
+  isIntact: true,
+  seatLostAtMs: null,
+  isSeated: true,
   lost: null
 }
 
@@ -101,6 +104,19 @@ describe("the banner", () => {
     assert.isNull(say({ changed: change({ cause: "start" }) }))
   })
 
+  it("leaves out that nothing was lost until the page has seen its seat and its play again", () => {
+    assert.notInclude(say({ changed: change({}), isIntact: false }), "Nothing was lost")
+  })
+
+  it("reports a lost seat in place of the host change, together with any undone play", () => {
+    const gone = "Your seat was lost while you were away."
+    const situation = { changed: change({}), seatLostAtMs: 0 }
+    assert.strictEqual(say(situation), `${gone} You have joined as a new player, without your earlier score.`)
+    assert.strictEqual(say({ ...situation, isSeated: false }), gone)
+    assert.match(say({ ...situation, lost: loss() })!, /^Your seat was lost.*5 seconds of play here were undone\.$/)
+    assert.isNull(say(situation, lossForMs))
+  })
+
   it("reports what a healed partition undid, with the scores that changed", () => {
     const banner = bannerOf({ ...calm, changed: change({ cause: "heal" }), lost: loss() }, 1)!
     assert.strictEqual(banner.kind, "loss")
@@ -113,7 +129,7 @@ describe("the banner", () => {
   it("explains a move to another node, and shows the host change instead if there was one", () => {
     const moved = { from: "Ada", to: "Bo", atMs: 0 }
     assert.match(say({ moved: "arriving", link: { _tag: "connecting" }, silentMs: null })!, /^Reconnecting through/)
-    assert.strictEqual(say({ moved }), "Ada went offline. You are now connected to Bo.")
+    assert.strictEqual(say({ moved }), "Lost the connection to Ada. You are now connected to Bo.")
     assert.strictEqual(say({ moved, changed: change({}) }), say({ changed: change({}) }))
     assert.isNull(say({ moved }, goodForMs))
   })

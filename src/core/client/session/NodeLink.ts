@@ -4,7 +4,7 @@
  * return much later.
  */
 
-/** The number of consecutive failures after which the page looks for another node. */
+/** The number of consecutive failures that may have a passing cause. */
 const attemptsMax = 2
 /** A node that has not answered for this long is shown as gone. */
 export const goneAfterMs = 6_000
@@ -30,7 +30,7 @@ export type Standing =
   | { readonly _tag: "open" }
   /** The connection broke and is being reopened. */
   | { readonly _tag: "lost" }
-  /** The page is moving to another node. */
+  /** The browser is loading another node's page. */
   | { readonly _tag: "moving"; readonly to: string }
   | { readonly _tag: "ended"; readonly why: End }
 
@@ -66,9 +66,6 @@ export const initial = (nowMs: number): NodeLink => ({
   hasLeft: false,
   failures: 0
 })
-
-/** Whether it is time to look for other nodes and to probe this one. */
-export const seeks = ({ failures, hasLeft }: NodeLink): boolean => hasLeft || failures >= attemptsMax
 
 const ended = (why: End): Standing => ({ _tag: "ended", why })
 

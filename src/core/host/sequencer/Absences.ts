@@ -8,6 +8,7 @@ import type { Draft, RoomState } from "../../room/Room.ts"
 import type { LiveRoom } from "../LiveRoom.ts"
 import { AwayTimes } from "./AwayTimes.ts"
 import { seatExpiry, type SeatRules, type SeatTimes } from "./Lifecycle.ts"
+import { PageLoads } from "./PageLoads.ts"
 import type { OrderedRules } from "./Requests.ts"
 import type { Period } from "./Timers.ts"
 
@@ -44,6 +45,7 @@ export class Absences {
   moveMs: MoveTime = () => 0
   /** Whether an absent player has not had the time to get back in, through no fault of their own. */
   isLockedOut: (seat: SeatRecord) => boolean = () => false
+  readonly pageLoads = new PageLoads()
   private readonly nodes = new Map<PeerId, { readonly sinceMs: number; readonly missing: Missing }>()
   private readonly awayTimes = new AwayTimes()
   private allowanceMs = 0
@@ -88,7 +90,10 @@ export class Absences {
 
   /** The events that are due. While `keepsSeats` is set, no away player loses a seat. */
   due({ soleNode, state }: LiveRoom, nowMs: number, keepsSeats: boolean): ReadonlyArray<Draft> {
-    if (this.game.ordering === "committed") this.awayTimes.update(state, nowMs)
+    if (this.game.ordering === "committed") {
+      this.awayTimes.update(state, nowMs)
+      this.pageLoads.forgetReturned(state)
+    }
     if (soleNode !== null && soleNode !== vacantNode && this.nodes.size === 0) return none
     const drafts: Array<Draft> = []
     let abandoning = 0
@@ -105,10 +110,11 @@ export class Absences {
   }
 
   /** How long an absent player has been away. `skippedTicks` are those that the clock of an idle room lacks. */
-  awayMs({ clock, room }: RoomState, { awaySince, seat }: SeatRecord, skippedTicks: number): number {
-    return this.game.ordering === "committed"
-      ? this.awayTimes.awayMs(room, seat)
-      : (clock + skippedTicks - awaySince!) * 1_000 / this.game.tickRate
+  awayMs({ clock, room }: RoomState, record: SeatRecord, skippedTicks: number): number {
+    const awayMs = this.game.ordering === "committed"
+      ? this.awayTimes.awayMs(room, record.seat)
+      : (clock + skippedTicks - record.awaySince!) * 1_000 / this.game.tickRate
+    return awayMs - this.pageLoads.excusedMs(room, record)
   }
 
   /** Whether a player who counts as present is on a missing node. */
@@ -125,9 +131,11 @@ export class Absences {
   periods(state: RoomState): ReadonlyArray<Period> {
     const { isSuperseded, times } = this
     const periods: Array<Period> = []
-    for (const { awaySince, seat } of state.seats) {
+    for (const record of state.seats) {
+      const { awaySince, seat } = record
       if (awaySince === null) continue
-      const hasLasted = (ms: number, since: number = awaySince): boolean => {
+      const hasLasted = (keptMs: number, since: number = awaySince): boolean => {
+        const ms = keptMs + this.pageLoads.excusedMs(state.room, record)
         periods.push({ since, ms })
         return this.isOver(state, { since, ms })
       }
@@ -154,12 +162,14 @@ export class Absences {
     return nowMs - absence.sinceMs >= Math.max(afterMs, this.moveMs(room, record)) ? "away" : null
   }
 
-  private ifAway(state: RoomState, { awaySince, seat }: SeatRecord): ReturnType<typeof seatExpiry> {
+  private ifAway(state: RoomState, record: SeatRecord): ReturnType<typeof seatExpiry> {
     const { game, isSuperseded, times } = this
+    const { awaySince, seat } = record
+    const excusedMs = this.pageLoads.excusedMs(state.room, record)
     const hasLasted = (ms: number, since: number = awaySince!): boolean =>
       game.ordering === "committed"
-        ? this.awayTimes.awayMs(state.room, seat) >= ms
-        : this.isOver(state, { since, ms })
+        ? this.awayTimes.awayMs(state.room, seat) >= ms + excusedMs
+        : this.isOver(state, { since, ms: ms + excusedMs })
     return seatExpiry(game, times, state, { seat, hasLasted, isSuperseded })
   }
 }

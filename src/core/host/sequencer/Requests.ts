@@ -133,7 +133,7 @@ export const decide = (
     case "quit-seat": {
       const { seat } = request
       const record = seatOf(state, from, seat)
-      if (record === undefined) return []
+      if (record === undefined || request.for === "load") return []
       if (request.for === "leave") return [{ _tag: "left", seat }]
       return record.awaySince === null ? [{ _tag: "away", seat }] : []
     }

@@ -181,6 +181,10 @@ export class Sequencer {
 
   private decided({ inputs, state }: LiveRoom, from: PeerId, request: Request | FaultRequest): Decision {
     if (state.sealed !== undefined || this.ruleRunner.stop.isOn) return []
+    if (request._tag === "quit-seat" && request.for === "load") {
+      this.absences.pageLoads.note(state, request.seat)
+      return []
+    }
     if (request._tag === "halt") return this.ruleRunner.onHalt(state, request)
     if (request._tag === "restart") return this.ruleRunner.onRestart(state, request)
     if ((this.ruleRunner.isHeld(state) || this.isHeld(state)) && request._tag !== "quit-seat") return []

@@ -17,7 +17,7 @@ import {
   type RoomVerdict
 } from "../../../protocol/Committed.ts"
 import { type Event, roomsMax } from "../../../protocol/Event.ts"
-import type { PeerId, RoomId, TokenHash } from "../../../protocol/Ids.ts"
+import type { PeerId, RoomId, SeatId, TokenHash } from "../../../protocol/Ids.ts"
 import { compare, equals, type ReignRef } from "../../../protocol/Reign.ts"
 import type { RulesId } from "../../../protocol/RulesId.ts"
 import { setBounded } from "../../data/BoundedMap.ts"
@@ -102,6 +102,8 @@ export interface Observer {
   readonly ended: (end: End) => void
   /** A node has asked to open a room that exists. */
   readonly wanted?: (room: RoomId) => void
+  /** An absent player's page is loading. */
+  readonly loading?: (room: RoomId, seat: SeatId) => void
 }
 
 export interface RecordObserver extends Observer {
@@ -214,6 +216,10 @@ export class RecordedRooms {
   private admit(node: PeerId, request: CommittedRequest): Outcome {
     const room = roomOf(request)
     if (room === undefined) return "nothing"
+    if (request._tag === "quit" && request.for === "load") {
+      this.observer.loading?.(room, request.seat)
+      return "nothing"
+    }
     if (request._tag === "open") this.moderator ??= request.moderator
     if (request._tag === "open" && this.stored.has(room)) this.observer.wanted?.(room)
     // One of the waiting requests may be the loop, which no other node must try.

@@ -3,6 +3,7 @@ import type { RuleRunner } from "../../../core/host/faults/RuleRunner.ts"
 import * as Boundary from "../../../core/host/sequencer/Boundary.ts"
 import * as Inputs from "../../../core/host/sequencer/Inputs.ts"
 import { hasSlot, suspendedIn } from "../../../core/host/sequencer/Lifecycle.ts"
+import type { PageLoads } from "../../../core/host/sequencer/PageLoads.ts"
 import { seatOf } from "../../../core/host/sequencer/Requests.ts"
 import * as Actions from "../../../core/room/Actions.ts"
 import type { AnyGame } from "../../../games/Game.ts"
@@ -31,6 +32,7 @@ export class ClientRequests {
     private readonly game: AnyGame,
     private readonly ruleRunner: RuleRunner,
     private readonly roomsMax: number,
+    private readonly pageLoads: PageLoads,
     private readonly refused: (refusal: SeatRefused) => void
   ) {}
 
@@ -44,6 +46,7 @@ export class ClientRequests {
       case "take-seat":
         return this.seat(message, opening)
       case "quit-seat":
+        if (message.for === "load" && this.isExcused(message)) return
         return void this.queue.add({ _tag: "quit", room: message.room, seat: message.seat, for: message.for })
       case "open-room":
         return void this.open(message.room, opening)
@@ -85,6 +88,12 @@ export class ClientRequests {
     }
     if (queue.add({ _tag: "open", room, ...opening }, settled)) proposed.add(room)
     return true
+  }
+
+  /** Whether the log already says that this player's page is loading. */
+  private isExcused({ room, seat }: MessageOf<"quit-seat">): boolean {
+    const record = this.rooms.present().get(room)?.seats.find((one) => one.seat === seat)
+    return record !== undefined && this.pageLoads.excusedMs(room, record) > 0
   }
 
   private seat({ node: _, options: __, reign, ...request }: MessageOf<"take-seat">, opening: Opening): void {

@@ -187,6 +187,7 @@ export const layer = Layer.scoped(
       game,
       vetting.ruleRunner,
       roomsMax,
+      housekeeping.pageLoads,
       (refusal) => void refusals.unsafeOffer(refusal)
     )
 
@@ -202,6 +203,11 @@ export const layer = Layer.scoped(
       commandApplied: () => vetting.isNeeded && work.unsafeOpen(),
       answered: (request, outcome) => queue.answer(request, outcome),
       restored: () => work.unsafeOpen(),
+      applied: (state) => housekeeping.pageLoads.forgetReturned(state),
+      loading: (room, seat) => {
+        const state = rooms.present().get(room)
+        if (state !== undefined) housekeeping.pageLoads.note(state, seat)
+      },
       wanted: (room) => housekeeping.keepOpen(room)
     })
 

@@ -11,6 +11,7 @@ import {
   seatExpiry,
   type SeatRules
 } from "../../../core/host/sequencer/Lifecycle.ts"
+import { PageLoads } from "../../../core/host/sequencer/PageLoads.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import type { CommittedRequest, CommittedRequestOf } from "../../../protocol/Committed.ts"
 import { mainRoom, type PeerId, type RoomId } from "../../../protocol/Ids.ts"
@@ -40,6 +41,7 @@ export interface LeaderView {
 type Operation = Exclude<CommittedRequest, { readonly _tag: "inputs" }>
 
 export class Housekeeping {
+  readonly pageLoads = new PageLoads()
   /** When each tracked condition first became true. */
   private since = new Map<string, number>()
   /** When a peer last had other rules. It is unlinked while it restarts. */
@@ -123,9 +125,10 @@ export class Housekeeping {
     const keepsSeats = keepsAllSeats(rules, config, nowMs - (restartedAtMs ?? -Infinity))
     for (const state of rooms.values()) {
       const { room, seats } = state
-      for (const { awaySince, seat } of seats) {
+      for (const record of seats) {
+        const { awaySince, seat } = record
         if (awaySince === null) continue
-        const awayMs = age(`away ${room} ${seat}`)
+        const awayMs = age(`away ${room} ${seat}`) - this.pageLoads.excusedMs(room, record)
         const expiry = seatExpiry(rules, config, state, { seat, isSuperseded, hasLasted: (ms) => awayMs >= ms })
         if (expiry !== null && !keepsSeats) due.push({ _tag: "release", reign, room, seat })
       }

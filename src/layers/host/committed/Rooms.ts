@@ -47,6 +47,7 @@ const ignoring: Required<RoomsWatcher> = {
   applied: ignore,
   hidden: ignore,
   judged: ignore,
+  loading: ignore,
   logged: ignore,
   reigned: ignore,
   restored: ignore,

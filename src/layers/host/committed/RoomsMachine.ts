@@ -82,6 +82,7 @@ export class RoomsMachine implements StateMachineService {
     logged: (before, events, after) => this.notify((watcher) => watcher.logged(before, events, after)),
     judged: (room, node) => this.notify((watcher) => watcher.judged(room, node)),
     answered: (request, outcome) => this.notify((watcher) => watcher.answered(request, outcome)),
+    loading: (room, seat) => this.notify((watcher) => watcher.loading(room, seat)),
     wanted: (room) => this.notify((watcher) => watcher.wanted(room))
   }
 

@@ -74,6 +74,27 @@ const sceneSecret = ({ key }: PageSocket): string => createHash("sha256").update
 export const sceneCookie = (socket: PageSocket): string =>
   `hostless-scene-${new URL(socket.page).port}=${sceneSecret(socket)}; HttpOnly; SameSite=Strict`
 
+/**
+ * Lets a page of an allowed origin, such as another node's or the dev server's, send its key and read the response. A route
+ * that sets these headers itself keeps its own.
+ */
+export const withCors = (
+  socket: PageSocket,
+  { headers, method }: Request,
+  response: HttpServerResponse.HttpServerResponse
+): HttpServerResponse.HttpServerResponse => {
+  const { origin } = headers
+  const isAsked = origin !== undefined && (method === "OPTIONS" || keyHeader in headers)
+  if (!isAsked || "access-control-allow-origin" in response.headers || socket.allowsOrigin?.(origin) !== true) {
+    return response
+  }
+  return HttpServerResponse.setHeaders(response, {
+    "access-control-allow-origin": origin,
+    "access-control-allow-headers": `${keyHeader}, content-type`,
+    vary: [response.headers["vary"] ?? [], "origin"].flat().join(", ")
+  })
+}
+
 /** Route guards that answer 401 to unauthorised requests. */
 export const make = (socket: PageSocket) => {
   const secret = sceneSecret(socket)
@@ -87,17 +108,6 @@ export const make = (socket: PageSocket) => {
   return {
     /** Guards information for players. */
     toLook: closed((request) => mayPlay(socket, request)),
-    /** Lets a page of an allowed origin, such as the dev server's, call a route. It still needs the route's key. */
-    forApps: <E, R>(answer: Effect.Effect<typeof wrongKey, E, R>) =>
-      Effect.zipWith(
-        HttpServerRequest.HttpServerRequest,
-        answer,
-        ({ headers: { origin } }, response) =>
-          origin === undefined || socket.allowsOrigin?.(origin) !== true ? response : HttpServerResponse.setHeaders(
-            response,
-            { "access-control-allow-origin": origin, "access-control-allow-headers": keyHeader, vary: "origin" }
-          )
-      ),
     /** Guards information for operators. */
     toInspect: closed((request) => mayDecide(socket, request), notOperator),
     /** Guards the scene's files and the rules. */

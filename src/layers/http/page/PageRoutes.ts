@@ -7,7 +7,7 @@ import type { Door } from "../../../core/client/session/NodeLink.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import { RoomId } from "../../../protocol/Ids.ts"
 import { Measure } from "../../../protocol/Moderation.ts"
-import { PageSession, sessionBytesMax, Ticket } from "../../../protocol/Moving.ts"
+import { Claim, Hold, PageSession, sessionBytesMax } from "../../../protocol/Moving.ts"
 import { withRoom } from "../../../protocol/RoomLink.ts"
 import type { Client } from "../../../services/clients/GameClient.ts"
 import type { SessionsService } from "../../../services/clients/Sessions.ts"
@@ -37,20 +37,28 @@ const bodyOf = <A, I>(schema: Schema.Schema<A, I>) =>
   )
 
 /** The HTTP endpoints that let a page move here from another node. See `protocol/Moving`. */
-const moveHandlers = ({ collect, keep, key }: PageSocket) => ({
+const moveHandlers = ({ collect, keep, key }: PageSocket, { holdSeat }: Pick<Client, "holdSeat">) => ({
   /** Any origin may call this and read the response, because the body must contain the key. */
   move: Effect.gen(function*() {
     const session = yield* bodyOf(PageSession)
     if (session === null || !isSecret(session.key, key)) return wrongKey
+    const { seat } = session
+    if (holdSeat !== undefined && seat?.token != null) yield* holdSeat(seat.room, seat.token)
     const headers = { ...noStore, "access-control-allow-origin": "*" }
     return HttpServerResponse.unsafeJson({ ticket: yield* keep(session) }, { headers })
   }),
   arrive: Effect.gen(function*() {
-    const request = yield* bodyOf(Ticket)
-    const session = request === null ? null : yield* collect(request.ticket)
+    const request = yield* bodyOf(Claim)
+    const session = request === null ? null : yield* collect(request.ticket, request.claimant)
     return session === null
       ? HttpServerResponse.text("This ticket has been used or has expired.\n", { status: 404, headers: noStore })
       : HttpServerResponse.unsafeJson(session, { headers: noStore })
+  }),
+  hold: Effect.gen(function*() {
+    const seat = yield* bodyOf(Hold)
+    if (seat === null) return HttpServerResponse.text("Send the room and the seat's token.\n", { status: 400 })
+    if (holdSeat !== undefined) yield* holdSeat(seat.room, seat.token)
+    return HttpServerResponse.empty({ status: 204 })
   })
 })
 
@@ -64,9 +72,9 @@ const contentSecurityPolicy = (host: string, ancestors: string): string =>
     "img-src 'self' data: blob:",
     "media-src 'self' data: blob:",
     "font-src 'self'",
-    // WebSocket URLs are listed because 'self' does not cover them in older browsers. http: lets the page probe another
-    // node's /alive before moving to it.
-    `connect-src 'self' ws://${host} wss://${host} http:`,
+    // WebSocket URLs are listed because 'self' does not cover them in older browsers. http: and ws: let the page continue
+    // with another node.
+    `connect-src 'self' ws://${host} wss://${host} http: ws:`,
     "worker-src 'self' blob:",
     "manifest-src 'self'",
     "base-uri 'none'",
@@ -166,7 +174,7 @@ export const make = (
   socket: PageSocket,
   { recover }: Pick<ElectionService, "recover">,
   { isFull, whyFull }: Pick<SessionsService, "isFull" | "whyFull">,
-  { moderate }: Pick<Client, "moderate">,
+  client: Pick<Client, "holdSeat" | "moderate">,
   game: AnyGame,
   others: HttpRouter.HttpRouter<ParseResult.ParseError>,
   archive: PageArchiveService | null
@@ -176,10 +184,10 @@ export const make = (
   // An app bundles the rules itself.
   const rules = RulesFiles.make(socket.webRoot, app === null ? game : null)
   const fromOtherBuilds = OtherBuilds.make(archive)
-  const { arrive, move } = moveHandlers(socket)
+  const { arrive, hold, move } = moveHandlers(socket, client)
   const ancestors = Embedding.directiveOf(socket.allowEmbed ?? [])
   const decided = decidedHere(socket)
-  const { forApps, toLoad, toLook } = PageAccess.make(socket)
+  const { toLoad, toLook } = PageAccess.make(socket)
 
   /** Serves the part of the path after the prefix `from` with `file`. */
   const below = (from: string, file: PageFiles.PageFiles["client"]) =>
@@ -198,13 +206,13 @@ export const make = (
     HttpRouter.get("/game", toLook(aboutGame(socket, game, rules))),
     HttpRouter.post("/move", move),
     HttpRouter.post("/arrive", arrive),
+    HttpRouter.post("/api/hold", toLook(hold)),
     HttpRouter.post("/api/share", decided(socket.share)),
     HttpRouter.get("/api/door", socketProbe(socket, isFull)),
     HttpRouter.post("/api/admission", admission(socket, whyFull)),
-    HttpRouter.post("/api/recover", forApps(decided(recovery(recover)))),
-    HttpRouter.post("/api/moderate", forApps(decided(moderation(moderate)))),
-    HttpRouter.options("/api/recover", forApps(preflight)),
-    HttpRouter.options("/api/moderate", forApps(preflight)),
+    HttpRouter.post("/api/recover", decided(recovery(recover))),
+    HttpRouter.post("/api/moderate", decided(moderation(client.moderate))),
+    HttpRouter.options("/*", preflight),
     HttpRouter.get("/qr.svg", qrCode(socket)),
     // An app may have files of these names.
     HttpRouter.get("/scene.js", sceneOfApp ?? toLoad(files.scene)),
@@ -224,7 +232,8 @@ export const make = (
     Effect.flatMap((response) =>
       Effect.map(
         HttpServerRequest.HttpServerRequest,
-        (request) => secured(request.headers.host ?? "", app !== null, ancestors)(response)
+        (request) =>
+          secured(request.headers.host ?? "", app !== null, ancestors)(PageAccess.withCors(socket, request, response))
       )
     )
   )

@@ -4,6 +4,7 @@ import { randomBytes } from "node:crypto"
 import type { IncomingMessage, ServerResponse } from "node:http"
 import type { Server as Listener, Socket } from "node:net"
 import { setTimeout } from "node:timers/promises"
+import { ClusterOrigins, type SeenCluster } from "../../../core/network/admission/ClusterOrigins.ts"
 import { originOf } from "../../../core/network/eventrelay/Origins.ts"
 import * as Invitation from "../../../protocol/Invitation.ts"
 import { GatewayError, type PageHandlers, PageServer } from "../../../services/http/PageServer.ts"
@@ -276,7 +277,14 @@ const originsOf = Effect.fnUntraced(function*(options: PageServerOptions) {
   const embedProblem = Embedding.problemOf("allowEmbed", options.allowEmbed ?? [])
   if (embedProblem !== null) return yield* because("address", embedProblem)
   const isPublic = outside.length > 0 || listed.some(isRemoteOrigin)
-  return { outside, isPublic, allowsOther: otherOrigins(listed, options.app !== undefined) }
+  const isListed = otherOrigins(listed, options.app !== undefined)
+  const ofCluster = new ClusterOrigins()
+  return {
+    outside,
+    isPublic,
+    allowsOther: (origin: string): boolean => isListed(origin) || ofCluster.has(origin),
+    meet: (cluster: SeenCluster): void => ofCluster.meet(cluster)
+  }
 })
 
 const operatorTokenOf = (
@@ -382,7 +390,7 @@ const make = (options: PageServerOptions) =>
     const { bindPage, keys, keys: { key, ownKey } } = yield* addressOf(options)
     const tokens = yield* tokensOf(options, keys)
     let addresses: ReadonlyArray<string> = []
-    const { allowsOther, isPublic, outside } = yield* originsOf(options)
+    const { allowsOther, isPublic, meet, outside } = yield* originsOf(options)
     let allowed: AllowLists = allowListsOf([], [])
     const isProxied = isPublic || Proxies.isConfigured(options)
     const { attach, makeGate, refused, server, visitorOf } = yield* serverOf({
@@ -437,6 +445,7 @@ const make = (options: PageServerOptions) =>
       app: options.app,
       allowEmbed: options.allowEmbed,
       allowsOrigin: (origin) => isAllowedOrigin(origin, allowed),
+      meet,
       webRoot: options.webRoot ?? PageFiles.built("index.html"),
       attach,
       refused
@@ -452,7 +461,7 @@ const mounted = Effect.fnUntraced(function*(options: PageServerOptions, mount: M
     yield* store.save({ access: { key: keys.key, ownKey: keys.ownKey, port: 0, requestedPort: 0 } })
   }
   const tokens = yield* tokensOf(options, keys)
-  const { allowsOther, outside } = yield* originsOf(options)
+  const { allowsOther, meet, outside } = yield* originsOf(options)
   const allowed = (): AllowLists => ({ ...allowListsAt(mount, outside), allowsOther })
   const shutdown = makeShutdown(true, options.stopDelayMs)
   // The mount has removed the path already.
@@ -477,6 +486,7 @@ const mounted = Effect.fnUntraced(function*(options: PageServerOptions, mount: M
     visitor: visitorOf,
     scene: null,
     allowsOrigin: (origin) => isAllowedOrigin(origin, allowed()),
+    meet,
     webRoot: PageFiles.built("index.html"),
     attach,
     refused

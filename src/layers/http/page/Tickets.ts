@@ -1,19 +1,28 @@
-/** Holds the session data of pages that are about to open here. Each entry can be collected once, with its ticket. */
+/** Holds the session data of pages that are about to open here. Each entry goes to the first tab that has its ticket. */
 import { Clock, Effect } from "effect"
 import { randomBytes } from "node:crypto"
 import type { PageSession } from "../../../protocol/Moving.ts"
 import type { PageSocket } from "../../../services/http/PageServer.ts"
+import { isSecret } from "../../network/sockets/RequestChecks.ts"
 
 /** How long a ticket is valid, in milliseconds. This allows a slow machine to start its browser. */
 export const keptMs = 60_000
+/** A player on a slow link who has lost the seat meanwhile should still get in. */
+const keptWithSeatMs = 600_000
 /**
  * The maximum number of tickets, enough for all players of a failed node to move at once. A new ticket evicts the
  * oldest.
  */
 export const ticketsMax = 1_024
 
+interface Entry {
+  readonly session: PageSession
+  readonly untilMs: number
+  readonly claimant?: string
+}
+
 export const make = (): Pick<PageSocket, "collect" | "keep"> => {
-  const kept = new Map<string, { readonly session: PageSession; readonly untilMs: number }>()
+  const kept = new Map<string, Entry>()
   return {
     keep: (session) =>
       Effect.map(Clock.currentTimeMillis, (nowMs) => {
@@ -22,14 +31,17 @@ export const make = (): Pick<PageSocket, "collect" | "keep"> => {
           kept.delete(ticket)
         }
         const ticket = randomBytes(16).toString("hex")
-        kept.set(ticket, { session, untilMs: nowMs + keptMs })
+        kept.set(ticket, { session, untilMs: nowMs + (session.seat === null ? keptMs : keptWithSeatMs) })
         return ticket
       }),
-    collect: (ticket) =>
+    collect: (ticket, claimant) =>
       Effect.map(Clock.currentTimeMillis, (nowMs) => {
         const found = kept.get(ticket)
-        kept.delete(ticket)
-        return found === undefined || found.untilMs <= nowMs ? null : found.session
+        if (found === undefined || found.untilMs <= nowMs) return null
+        if (found.claimant !== undefined && !isSecret(claimant ?? "", found.claimant)) return null
+        if (claimant === undefined) kept.delete(ticket)
+        else kept.set(ticket, { ...found, claimant })
+        return found.session
       })
   }
 }

@@ -41,7 +41,7 @@ import * as PageRoutes from "./PageRoutes.ts"
 
 /**
  * `GET /api/page`: how others can join, whether the page can resume after a restart, and the host change that it missed
- * while it was moving here. Callers without the key learn only whether the page is shared.
+ * while it was connecting here. Callers without the key learn only whether the page is shared.
  */
 const infoRoutes = Effect.fnUntraced(function*(socket: PageSocket) {
   const { notices } = yield* GameClient
@@ -195,6 +195,16 @@ const make = Effect.gen(function*() {
       duplex.destroy()
     })
   }
+
+  yield* background(
+    "the record of the cluster's pages",
+    // A gateway's nodes are runners, which have no page.
+    Stream.runForEach(
+      client.cluster,
+      ({ nodes, pages, servers }) =>
+        Effect.sync(() => socket.meet({ nodes: servers === undefined ? nodes : [], pages }))
+    )
+  )
 
   const archive = yield* PageArchive
   const build = socket.app ?? socket.webRoot

@@ -163,7 +163,7 @@ const copyScene = (scene: string, site: string): void => {
 
 const copyPage = (game: AnyGame, scene: string | undefined, node: NodeFolder.NodeFolder, site: string): void => {
   const web = builtFolder("web", "index.html")
-  for (const name of ["index.html", "assets", "icon.png", "icon.svg", "licences.md"]) {
+  for (const name of ["index.html", "assets", "hold.js", "icon.png", "icon.svg", "licences.md"]) {
     Fs.cpSync(join(web, name), join(site, name), { recursive: true })
   }
   Fs.writeFileSync(join(site, "index.html"), Preview.blank(Fs.readFileSync(join(web, "index.html"), "utf8")))

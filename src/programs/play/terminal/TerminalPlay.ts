@@ -35,6 +35,8 @@ class TerminalPlayer {
   changed: Change | null = null
   lost: { readonly notice: Lost; readonly atMs: number } | null = null
   held: HeldSeat | null = null
+  /** When the player came back to a new seat, because the old one was gone. */
+  seatLostAtMs: number | null = null
   note = ""
   fault: Fault | null = null
   wantsRestart = false
@@ -155,6 +157,9 @@ class TerminalPlayer {
       isMuted: isMuted(view?.moderation, this.play.seat),
       measure: this.measures.last,
       changed: this.changed,
+      isIntact: view !== null && (this.held === null || this.play.seat !== null),
+      seatLostAtMs: this.seatLostAtMs,
+      isSeated: this.play.seat !== null,
       lost: this.lost
     }, nowMs)
     const goal = typeof description.goal === "function" && view !== null ? description.goal(view.game) : ""
@@ -236,7 +241,12 @@ export const play = Effect.fnUntraced(function*(
     player.held = held
     player.note = ""
     yield* Effect.addFinalizer(() => held.leave)
-    yield* forEach(held.seats, (seat) => player.play.seated(seat))
+    let own = held.seat
+    yield* forEach(held.seats, (seat) => {
+      if (seat !== own) player.seatLostAtMs = nowMs()
+      own = seat
+      player.play.seated(seat)
+    })
   })
   const watching = (note: string) =>
     Effect.sync(() => {

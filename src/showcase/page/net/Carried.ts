@@ -31,6 +31,8 @@ const Carried = Schema.Struct({
   /** The name of the node that the page has left, and the last epoch that it saw. */
   node: Schema.String,
   epoch: Schema.Number,
+  /** Whether the page was already playing through the node that it has moved to. */
+  wasConnected: Schema.optional(Schema.Boolean),
   seen: Schema.optional(RoomView.pick("clock", "lineage", "seq"))
 })
 export type Carried = typeof Carried.Type

@@ -1,6 +1,6 @@
 /** Moving to another node's page: handing the seat to that node before leaving, and collecting it on arrival. */
 import { Effect, Schema } from "effect"
-import { PageSession, Ticket } from "../../../protocol/Moving.ts"
+import { type Claim, PageSession, Ticket } from "../../../protocol/Moving.ts"
 import { type Carried, fromText } from "./Carried.ts"
 import * as Place from "./Place.ts"
 
@@ -13,27 +13,22 @@ export interface Arrival {
   readonly carried: Carried | null
 }
 
-const answerMsMax = 1_500
+/** A node that has not answered by then counts as down. A slow link may be busy with views. */
+const answerMsMax = 3_000
+/** An arriving page has no other node to try. */
+const arrivalMsMax = 20_000
+const arrivalPauseMs = 1_000
 
 const decodeTicket = Schema.decodeUnknownPromise(Ticket)
 const decodeSession = Schema.decodeUnknownPromise(PageSession)
 
-const post = async (address: URL, payload: PageSession | typeof Ticket.Type, signal: AbortSignal): Promise<unknown> => {
+/** Resolves to null if the node refuses, and rejects if it may answer later. */
+const post = async (address: URL, payload: PageSession | typeof Claim.Type, signal: AbortSignal): Promise<unknown> => {
   // Sent as plain text, which avoids a CORS preflight.
   const response = await fetch(address, { method: "POST", body: JSON.stringify(payload), cache: "no-store", signal })
-  if (!response.ok) throw new Error(await response.text())
-  return response.json()
+  if (response.status >= 500 || response.status === 429) throw new Error(await response.text())
+  return response.ok ? response.json() : null
 }
-
-const answered = <A>(ask: (signal: AbortSignal) => Promise<A>): Effect.Effect<A | null> =>
-  Effect.tryPromise(ask).pipe(Effect.timeout(answerMsMax), Effect.orElseSucceed(() => null))
-
-/** Whether another node's page responds. `no-cors` hides the body, which is not needed. */
-const isAlive = (page: URL): Effect.Effect<boolean> =>
-  Effect.map(
-    answered((signal) => fetch(new URL("alive", page), { mode: "no-cors", cache: "no-store", signal })),
-    (response) => response !== null
-  )
 
 /** Hands the seat to another node and returns the URL to navigate to, or null if that node does not accept it. */
 export const leaveAt = (address: string, seat: PageSession["seat"]): Effect.Effect<string | null> =>
@@ -41,24 +36,30 @@ export const leaveAt = (address: string, seat: PageSession["seat"]): Effect.Effe
     const page = new URL(address)
     const { key } = Place.secretsIn(page)
     page.hash = ""
-    if (key === null || !/^https?:$/.test(page.protocol) || !(yield* isAlive(page))) return null
-    const told = yield* answered(async (signal) =>
+    if (key === null || !/^https?:$/.test(page.protocol)) return null
+    const { ticket } = yield* Effect.tryPromise(async (signal) =>
       decodeTicket(await post(new URL("move", page), { key, seat }, signal))
     )
-    return told === null ? null : `${page.href}#ticket=${told.ticket}`
-  })
+    return `${page.href}#ticket=${ticket}`
+  }).pipe(Effect.timeout(answerMsMax), Effect.orElseSucceed(() => null))
+
+/** Asks until the node answers. Null if the ticket has expired. */
+const redeem = ({ claimant, ticket }: Place.PendingArrival): Effect.Effect<PageSession | null> =>
+  Effect.tryPromise((signal) => post(Place.beside("arrive"), { ticket, claimant }, signal)).pipe(
+    Effect.timeout(arrivalMsMax),
+    Effect.tapError(() => Effect.sleep(arrivalPauseMs)),
+    Effect.eventually,
+    Effect.flatMap((answer) => Effect.promise(() => decodeSession(answer).catch(() => null)))
+  )
 
 /** Finds the page's key and seat: in the URL fragment, through the ticket in the fragment, or in this tab's storage. */
 export const arrive = async (): Promise<Arrival> => {
   if (Place.isInSite) return { key: "", moved: null, carried: null }
-  const shown = new URLSearchParams(location.hash.slice(1)).get("shown")
-  const { key, ticket } = Place.arrive()
-  const session = ticket === null ? null : await Effect.runPromise(
-    answered(async (signal) => decodeSession(await post(Place.beside("arrive"), { ticket }, signal)))
-  )
-  if (session === null) return { key, moved: null, carried: null }
+  const { key, pending } = Place.arrive()
+  const session = pending && await Effect.runPromise(redeem(pending))
+  if (pending === null || session === null) return { key, moved: null, carried: null }
   Place.rememberKey(session.key)
-  return { key: session.key, moved: session.seat, carried: fromText(shown) }
+  return { key: session.key, moved: session.seat, carried: fromText(pending.shown) }
 }
 
 /** Adds what this page shows to the URL that `leaveAt` returned. */

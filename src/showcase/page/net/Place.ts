@@ -1,4 +1,5 @@
 /** The page's URL and browser storage: the key, the player's profile and preferences. The client stores the seat. */
+import { Encoding } from "effect"
 import type { StorageLike } from "../../../browser/client/index.ts"
 import { Profile } from "../../../protocol/Ids.ts"
 import { secretIn } from "../../../protocol/LinkParameters.ts"
@@ -6,7 +7,7 @@ import { Secret } from "../../../protocol/Moving.ts"
 import { roomIn, withRoom } from "../../../protocol/RoomLink.ts"
 import { guard } from "../../../protocol/Validation.ts"
 
-type Name = "key" | "profile" | "muted" | "evening" | "demo"
+type Name = "key" | "profile" | "muted" | "evening" | "demo" | "arrival" | "held"
 
 /** Storage may be disabled, in which case nothing is remembered. */
 const read = (storage: () => StorageLike, name: Name): string | null => {
@@ -53,6 +54,10 @@ export const rememberProfile = ({ color, name }: Profile): void => {
 export const evening = (): string | null => read(session, "evening")
 export const rememberEvening = (text: string): void => write(session, "evening", text)
 
+/** The seat that this tab was last given, serialised. */
+export const heldSeat = (): string | null => read(session, "held")
+export const rememberHeldSeat = (text: string | null): void => write(session, "held", text)
+
 const isDemoUrl = /^http:\/\/127(\.\d+){3}:\d+\/[0-9a-f]{32}\/$/
 
 /** The URL of `hostless demo failover`, if that opened this tab. */
@@ -70,8 +75,9 @@ export const isLoopback = (hostname: string): boolean => /^(localhost|127(\.\d+)
 /** Whether `hostless build` has written this page, so that its node runs in the tab. */
 export const isInSite = globalThis.document?.querySelector("meta[name=hostless-site]") != null
 
-/** Whether the browser runs on the same machine as the node. */
-export const isAtThisMachine = isLoopback(globalThis.location?.hostname ?? "") || isInSite
+/** Whether the browser runs on the same machine as the node with this page. */
+export const isAtThisMachine = (page: Pick<URL, "hostname"> | undefined): boolean =>
+  isLoopback(page?.hostname ?? "") || isInSite
 
 const isSecret = guard(Secret)
 /** A private cluster's player key works in place of the page's key. */
@@ -89,18 +95,42 @@ export const secretsIn = (
 /** Whether the URL contains a key or a ticket. */
 export const isAddressed = (): boolean => Object.values(secretsIn(location)).some((secret) => secret !== null)
 
+/** What a page that has moved here finds in its URL, and the `claimant` under which it redeems the ticket. */
+export interface PendingArrival {
+  readonly ticket: string
+  readonly claimant: string
+  readonly shown: string | null
+}
+
+const pendingArrivalIn = (text: string | null): PendingArrival | null => {
+  const fields = new URLSearchParams(text ?? "")
+  const ticket = fields.get("ticket")
+  const claimant = fields.get("claimant")
+  return isSecret(ticket) && isSecret(claimant) ? { ticket, claimant, shown: fields.get("shown") } : null
+}
+
 /**
- * Reads the secrets from the URL and then strips them, because URLs get seen, copied and saved in the history. The key
- * is kept in this tab's storage.
+ * Reads the secrets from the URL and then strips them, because URLs get seen, copied and saved in the history. They are kept in
+ * this tab's storage, so that the page can be reloaded.
  */
-export const arrive = (): { readonly key: string; readonly ticket: string | null } => {
+export const arrive = (): { readonly key: string; readonly pending: PendingArrival | null } => {
   const { key, ticket } = secretsIn(location)
-  const demo = new URLSearchParams(location.hash.slice(1)).get("demo")
+  const fields = new URLSearchParams(location.hash.slice(1))
+  let arrival = key === null ? read(session, "arrival") : null
+  if (ticket !== null && ticket !== pendingArrivalIn(arrival)?.ticket) {
+    const claimant = Encoding.encodeHex(crypto.getRandomValues(new Uint8Array(16)))
+    arrival = `${new URLSearchParams({ ticket, claimant, shown: fields.get("shown") ?? "" })}`
+  }
+  write(session, "arrival", arrival)
+  const demo = fields.get("demo")
   if (key !== null || ticket !== null) write(session, "demo", demo !== null && isDemoUrl.test(demo) ? demo : null)
   // The session reads the room from the link.
   history.replaceState(null, "", withRoom(location.pathname, roomIn(location.hash)))
   if (key !== null) rememberKey(key)
-  return { key: key ?? read(session, "key") ?? "", ticket }
+  return { key: key ?? read(session, "key") ?? "", pending: pendingArrivalIn(arrival) }
 }
+
+/** Call it once the session has the seat that was carried over. A reload must not bring back its older tokens. */
+export const forgetArrival = (): void => write(session, "arrival", null)
 
 export const rememberKey = (key: string): void => write(session, "key", key)

@@ -16,9 +16,9 @@ export interface Banner {
   readonly scores: Lost["scores"]
 }
 
-/** A host change, with the display names of the old and new host. */
 const loadingAfterMs = 1_500
 
+/** A host change, with the display names of the old and new host. */
 export interface Change {
   /** Whether the previous host is the page's own node, which has kept responding to it. */
   readonly wasOwnNode?: boolean
@@ -56,9 +56,14 @@ export interface Situation {
   readonly isMuted: boolean
   /** The latest notice about a moderator action or a bot. */
   readonly measure: Notice | null
-  /** Set on a page that has moved here from another node. */
+  /** Set on a page that has come here from another node. */
   readonly moved?: "arriving" | { readonly from: string; readonly to: string; readonly atMs: number } | null
   readonly changed: Change | null
+  /** Whether the page has seen the new host's game, with the same seat and no undone play. */
+  readonly isIntact: boolean
+  /** When the player came back and found the seat gone. */
+  readonly seatLostAtMs: number | null
+  readonly isSeated: boolean
   readonly lost: { readonly notice: Lost; readonly atMs: number } | null
 }
 
@@ -76,12 +81,12 @@ const banner = (kind: Banner["kind"], title: string, detail: string | null): Ban
 })
 const wait = (title: string, detail: string | null = null): Banner => banner("wait", title, detail)
 
-const afterChange = ({ from, notice, to, wasOwnNode }: Change): Banner | null => {
+const afterChange = ({ from, notice, to, wasOwnNode }: Change, isIntact: boolean): Banner | null => {
   const { cause, nothingLost } = notice
   // A node that has restarted may succeed itself.
   if (cause !== "heal" && notice.from?.peerId === notice.to.peerId) return null
   const good = (title: string, detail: string | null): Banner => banner("good", title, detail)
-  const kept = nothingLost ? words.banner.nothingLost : null
+  const kept = nothingLost && isIntact ? words.banner.nothingLost : null
   switch (cause) {
     case "start":
       return null
@@ -109,7 +114,7 @@ const afterLoss = (notice: Lost): Banner => ({
 /** Returns the banner to show, or null for none. */
 export const bannerOf = (situation: Situation, nowMs: number): Banner | null => {
   const { changed, host, isMuted, link, lost, measure, moved = null, silentMs, told, tooSlow } = situation
-  if (link._tag === "moving") return wait(words.banner.moving(link.to), words.banner.seatComes)
+  if (link._tag === "moving") return wait(words.banner.moving(link.to))
   if (link._tag === "lost") {
     return wait(words.banner.lost, words.banner.seatKept)
   }
@@ -124,12 +129,17 @@ export const bannerOf = (situation: Situation, nowMs: number): Banner | null => 
   if (situation.isReconnecting === true) return wait(words.banner.reconnecting)
   if (silentMs > (isWeak ? loadingAfterMs : waitingAfterMs) || (told && host === null)) {
     return host === null || !told
-      ? wait(words.banner.hostGone, words.banner.allKept)
+      ? wait(words.banner.hostGone)
       : wait(words.banner.waitingFor, tooSlow.length > 0 ? slowness(tooSlow) : words.banner.noView(host))
   }
   if (isMuted) return wait(words.charge.youPause, words.charge.youPauseUntil)
-  if (lost !== null && nowMs - lost.atMs < lossForMs) return afterLoss(lost.notice)
-  if (changed !== null && nowMs - changed.atMs < goodForMs) return afterChange(changed)
+  const undone = lost !== null && nowMs - lost.atMs < lossForMs ? afterLoss(lost.notice) : null
+  if (nowMs - (situation.seatLostAtMs ?? -Infinity) < lossForMs) {
+    const detail = [situation.isSeated ? words.banner.newSeat : [], undone?.detail ?? []].flat().join(" ") || null
+    return { ...banner("loss", words.banner.seatLost, detail), scores: undone?.scores ?? [] }
+  }
+  if (undone !== null) return undone
+  if (changed !== null && nowMs - changed.atMs < goodForMs) return afterChange(changed, situation.isIntact)
   if (moved !== null && nowMs - moved.atMs < goodForMs) {
     return banner("good", words.banner.moved(moved.from, moved.to), null)
   }

@@ -23,23 +23,24 @@ const importRules = async (name: string, path: string): Promise<AnyGame> => {
 }
 
 /** A module cannot be unloaded, and views decoded with outdated rules would be wrong. */
-const reloadOnChange = (ask: () => Promise<Response>, loaded: string): void => {
-  const again = (): void => reloadOnChange(ask, loaded)
-  setTimeout(() => offerOf(ask).then(({ path }) => path === loaded ? again() : location.reload(), again), checkEveryMs)
+const reloadOnChange = (ask: () => Promise<Response>, loaded: string, reload: () => void): void => {
+  const again = (): void => reloadOnChange(ask, loaded, reload)
+  setTimeout(() => offerOf(ask).then(({ path }) => path === loaded ? again() : reload(), again), checkEveryMs)
 }
 
 /** Calls `use` with the rules if the node serves them. If they cannot be loaded, it logs the reason instead. */
 export const loadRules = async (
   name: string,
   ask: () => Promise<Response>,
-  use: (rules: AnyGame) => void
+  use: (rules: AnyGame) => void,
+  reload: () => void
 ): Promise<void> => {
   try {
     const { path, problem } = await offerOf(ask)
     if (problem !== undefined) throw new Error(problem)
     if (path === undefined) return
     use(await importRules(name, path))
-    reloadOnChange(ask, path)
+    reloadOnChange(ask, path, reload)
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error)
     console.warn(`hostless: the page cannot use the rules of "${name}", so views arrive as MessagePack. ${reason}`)

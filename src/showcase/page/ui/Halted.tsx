@@ -1,7 +1,8 @@
 /** The card that explains why play is blocked and what to do about it. */
+import { useAtomValue } from "@effect-atom/atom-react"
 import { type JSX, useState } from "react"
-import { isAtThisMachine } from "../net/Place.ts"
 import type { Halt } from "../play/Halt.ts"
+import * as state from "../state.ts"
 import { listed, words } from "../words/words.ts"
 import { useController } from "./context.ts"
 
@@ -67,7 +68,7 @@ export const Halted = (
   { halt: { because, fault, majority, seat, title, todo } }: { readonly halt: Halt }
 ): JSX.Element => {
   const [isAsked, ask] = useState(false)
-  const mayDecide = majority !== null && isAtThisMachine
+  const mayDecide = useAtomValue(state.isHere) && majority !== null
   return (
     <section className="card halt" role="alert" aria-labelledby="halt-title">
       <div className="card-head">

@@ -5,7 +5,7 @@ import { withRoom } from "../../../protocol/RoomLink.ts"
 import type { Welcome } from "../../../protocol/Session.ts"
 import type { Controller } from "../Controller.ts"
 import { type PageInfo, pageInfo } from "../net/PageInfo.ts"
-import { isAtThisMachine, isLoopback } from "../net/Place.ts"
+import { isLoopback } from "../net/Place.ts"
 import * as state from "../state.ts"
 import { words } from "../words/words.ts"
 import { useController } from "./context.ts"
@@ -74,7 +74,8 @@ export const InviteButton = ({ className }: { readonly className: string }): JSX
   const pages = useAtomValue(state.sharedPages)
   const invite = useAtomSet(state.isInviting)
   const { tab } = useController().session
-  if (pages.length === 0 && !isAtThisMachine) return null
+  const isHere = useAtomValue(state.isHere)
+  if (pages.length === 0 && !isHere) return null
   return (
     <button type="button" className={className} onClick={() => tab === null ? invite(true) : tab.invite()}>
       <Icon name="share" />

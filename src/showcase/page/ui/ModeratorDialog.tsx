@@ -5,7 +5,6 @@ import type { ScenePlayer } from "../../../browser/scene/Scene.ts"
 import type { RoomId, SeatId } from "../../../protocol/Ids.ts"
 import type { Measure } from "../../../protocol/Moderation.ts"
 import type { Controller } from "../Controller.ts"
-import { isAtThisMachine } from "../net/Place.ts"
 import * as state from "../state.ts"
 import { words } from "../words/words.ts"
 import { useController } from "./context.ts"
@@ -105,8 +104,9 @@ export const ModeratorDialog = (): JSX.Element | null => {
   const moderation = useAtomValue(state.moderation)
   const [refusal, setRefusal] = useState<string | null>(null)
   const dialog = useRef<HTMLDialogElement>(null)
+  const isHere = useAtomValue(state.isHere)
   const isOurs = cluster?.rooms.some((one) => one.room === room && one.isOurs === true) === true
-  if (room === null || !isOurs || !isAtThisMachine) return null
+  if (room === null || !isOurs || !isHere) return null
   const act: Take = (measure) => void take(controller, room, measure).then(setRefusal)
   const isLocked = moderation?.isLocked === true
   const others = players.filter(({ seat }) => seat !== controller.session.details.seat)

@@ -3,7 +3,7 @@ import { useAtomValue } from "@effect-atom/atom-react"
 import type { JSX } from "react"
 import { routeText } from "../../../core/diagnosis/Explain.ts"
 import type { HostChanged, NodeView } from "../../../protocol/Session.ts"
-import { isAtThisMachine, isInSite } from "../net/Place.ts"
+import { isInSite } from "../net/Place.ts"
 import { attendanceOf } from "../play/Attendance.ts"
 import * as state from "../state.ts"
 import { wording, words } from "../words/words.ts"
@@ -60,6 +60,7 @@ export const openAtFirst = matchMedia("(min-width: 900px)").matches
 export const NodesPanel = (): JSX.Element => {
   const cluster = useAtomValue(state.cluster)
   const node = useAtomValue(state.node)
+  const isHere = useAtomValue(state.isHere)
   const reigns = useAtomValue(state.reigns)
   const nodes = cluster?.nodes ?? []
   const log = cluster?.log ?? null
@@ -104,7 +105,7 @@ export const NodesPanel = (): JSX.Element => {
             </tbody>
           </table>
         </div>
-        {isPrivate && isAtThisMachine && <MembersDialog />}
+        {isPrivate && isHere && <MembersDialog />}
         {reigns.length > 0 && (
           <>
             <h3>{words.nodes.reigns}</h3>

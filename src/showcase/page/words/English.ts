@@ -291,7 +291,6 @@ export const english = {
 
   banner: {
     moving: (to: string) => `Lost the connection. Switching to ${to}…`,
-    seatComes: "You keep your seat.",
     lost: "Lost the connection. Reconnecting…",
     noBot: "No more bots can be added right now.",
     reconnecting: "Reconnecting…",
@@ -300,7 +299,8 @@ export const english = {
     weak: "Your connection is weak, so the game may stutter.",
     seatKept: "Your seat is reserved for a short time.",
     hostGone: "Lost the host. Choosing a new one…",
-    allKept: "Your seat and score are safe.",
+    seatLost: "Your seat was lost while you were away.",
+    newSeat: "You have joined as a new player, without your earlier score.",
     waitingFor: "Waiting for the host…",
     noView: (host: string) => `${host} is not sending updates.`,
     mayStall: "The game may stutter. Closing other programs there can help.",
@@ -318,7 +318,7 @@ export const english = {
         : `The last ${Math.round(seconds)} seconds of play here were undone.`,
     gone: "removed",
     rejoining: "Reconnecting through another node…",
-    moved: (from: string, to: string) => `${from} went offline. You are now connected to ${to}.`
+    moved: (from: string, to: string) => `Lost the connection to ${from}. You are now connected to ${to}.`
   },
 
   fault: {

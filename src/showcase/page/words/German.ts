@@ -297,7 +297,6 @@ export const german: Words = {
 
   banner: {
     moving: (to) => `Verbindung verloren. Wechsel zu ${to} …`,
-    seatComes: "Du behältst deinen Platz.",
     lost: "Verbindung verloren. Neuer Versuch …",
     noBot: "Im Moment sind keine weiteren Bots möglich.",
     reconnecting: "Verbindung wird wiederhergestellt …",
@@ -306,7 +305,8 @@ export const german: Words = {
     weak: "Deine Verbindung ist schwach, deshalb kann das Spiel ruckeln.",
     seatKept: "Dein Platz bleibt kurze Zeit reserviert.",
     hostGone: "Der Host ist ausgefallen. Ein neuer wird gewählt …",
-    allKept: "Dein Platz und deine Punkte bleiben erhalten.",
+    seatLost: "Dein Platz ist in deiner Abwesenheit verfallen.",
+    newSeat: "Du spielst jetzt auf einem neuen Platz, ohne deine bisherigen Punkte.",
     waitingFor: "Warten auf den Host …",
     noView: (host) => `${host} sendet gerade keine Daten.`,
     mayStall: "Das Spiel kann ruckeln. Es kann helfen, dort andere Programme zu schließen.",
@@ -324,7 +324,7 @@ export const german: Words = {
         : `Die letzten ${Math.round(seconds)} hier gespielten Sekunden wurden verworfen.`,
     gone: "entfernt",
     rejoining: "Verbindung über einen anderen Knoten …",
-    moved: (from, to) => `${from} ist ausgefallen. Du bist jetzt mit ${to} verbunden.`
+    moved: (from, to) => `Verbindung zu ${from} verloren. Du bist jetzt mit ${to} verbunden.`
   },
 
   fault: {

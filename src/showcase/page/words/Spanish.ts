@@ -294,7 +294,6 @@ export const spanish: Words = {
 
   banner: {
     moving: (to) => `Se perdió la conexión. Cambiando a ${to}…`,
-    seatComes: "Conservas tu puesto.",
     lost: "Se perdió la conexión. Reconectando…",
     noBot: "Ahora mismo no se pueden añadir más bots.",
     reconnecting: "Reconectando…",
@@ -303,7 +302,8 @@ export const spanish: Words = {
     weak: "Tu conexión es débil, así que el juego puede ir a saltos.",
     seatKept: "Tu puesto queda reservado unos instantes.",
     hostGone: "Se perdió el anfitrión. Eligiendo otro…",
-    allKept: "Conservas tu puesto y tus puntos.",
+    seatLost: "Perdiste tu puesto mientras no estabas.",
+    newSeat: "Has entrado con un puesto nuevo, sin tus puntos anteriores.",
     waitingFor: "Esperando al anfitrión…",
     noView: (host) => `${host} no está enviando datos.`,
     mayStall: "El juego puede ir a tirones. Prueba a cerrar otros programas allí.",
@@ -321,7 +321,7 @@ export const spanish: Words = {
         : `Se han deshecho los últimos ${Math.round(seconds)} segundos jugados aquí.`,
     gone: "fuera",
     rejoining: "Reconectando a través de otro nodo…",
-    moved: (from, to) => `${from} se desconectó. Ahora tu conexión pasa por ${to}.`
+    moved: (from, to) => `Se perdió la conexión con ${from}. Ahora tu conexión pasa por ${to}.`
   },
 
   fault: {

@@ -7,7 +7,7 @@ import * as Tickets from "../../../../src/layers/http/page/Tickets.ts"
 import { keyOf } from "../../clients/sessions/sessionClient.ts"
 import { shelf } from "../assets/sceneShelf.ts"
 import { administer } from "./administration.ts"
-import { get, house, token } from "./gatewayHouse.ts"
+import { get, house, token, upgrade } from "./gatewayHouse.ts"
 
 describe("access to a node's information", () => {
   const forPlayers = ["/game", "/scene.js", "/scene/coins.js", "/scene/coins/coin.png", "/api/replays"]
@@ -144,6 +144,37 @@ describe("a page that moves from another node", () => {
       for (const wrong of [{ key: "0".repeat(32), seat }, { seat }, { key, seat: 1 }, null]) {
         assert.strictEqual((yield* post("move", wrong)).status, 401)
       }
+    }))
+
+  it.effect("can use its ticket again, but no other tab can", () =>
+    Effect.gen(function*() {
+      const { collect, keep } = Tickets.make()
+      const session = { key: token(1), seat: null }
+      const ticket = yield* keep(session)
+      assert.strictEqual(yield* collect(ticket, token(2)), session)
+      assert.isNull(yield* collect(ticket))
+      assert.isNull(yield* collect(ticket, token(3)))
+      assert.strictEqual(yield* collect(ticket, token(2)), session)
+    }))
+
+  it.scoped("may connect and send requests only from the origin of one of the cluster's pages, and with the key", () =>
+    Effect.gen(function*() {
+      const pages = [{ name: "Bo", page: `https://bo.example/pong/#key=${token(5)}` }]
+      const { key, port } = yield* house({ pages })
+      const host = `127.0.0.1:${port}`
+      const reader = (origin: string, method: "GET" | "OPTIONS") =>
+        Effect.map(
+          get(port, "/api/page", { host, origin, ...method === "GET" && { "hostless-key": key } }, method),
+          ({ headers }) => headers["access-control-allow-origin"]
+        )
+      for (const method of ["OPTIONS", "GET"] as const) {
+        assert.strictEqual(yield* reader("https://bo.example", method), "https://bo.example")
+        assert.isUndefined(yield* reader("https://other.example", method))
+      }
+      assert.strictEqual(yield* upgrade(port, "/session", { Origin: "https://bo.example", "hostless-key": key }), 101)
+      assert.strictEqual(yield* upgrade(port, "/session", { Origin: "https://bo.example" }), 401)
+      assert.strictEqual(yield* upgrade(port, "/session", { Origin: "http://bo.example", "hostless-key": key }), 403)
+      assert.strictEqual((yield* get(port, "/api/hold", { host }, "POST")).status, 401)
     }))
 
   it.effect("gets a ticket that expires, from a limited supply", () =>

@@ -11,6 +11,10 @@ export const gatherDescription: SceneDescription<GatherInput, GatherView> = {
   scoreMax: null,
   goal: words.gather.goal(gatherRules.pointsToWin, gatherRules.roundsToWin),
   press: words.gather.dash,
+  breakMs: ({ phase }) =>
+    phase.name === "celebrating"
+      ? 1_000 * (phase.of === "game" ? gatherRules.triumphTicks : gatherRules.celebrationTicks) / gatherRules.tickRate
+      : 0,
   snapBeyond: 120,
   track: ({ players }) => {
     const points: Record<string, readonly [number, number]> = {}

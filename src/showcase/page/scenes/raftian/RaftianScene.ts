@@ -71,6 +71,7 @@ const mount = (stage: Stage<RaftianInput>): MountedScene<RaftianView> => {
 
 export const raftianScene = defineScene<RaftianInput, RaftianView>({
   game: Raftian,
+  breakMs: ({ phase }) => phase.name === "won" ? Infinity : 0,
   aspect: () => upright.matches ? tallAspect : wideAspect,
   scoreMax: null,
   goal: words.raftian.goal,

@@ -1,7 +1,10 @@
 /** Rooms, players and replays are one storage: backups, moves and the checks at a start cover all three. */
+import { Effect } from "effect"
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { assert, describe, expect, test } from "vitest"
+import { headerOf } from "../../../src/programs/host/backend/BackupFile.ts"
+import { isOvertaken } from "../../../src/programs/host/backend/EarlierBackups.ts"
 import { dice } from "../../layers/storage/journals.ts"
 import { slow } from "../../setup/slow.ts"
 import { soaked } from "../../setup/soak.ts"
@@ -275,4 +278,16 @@ slow(test)("a damaged file of replays is reported, and does not keep a backup fr
   expect(await servers.command("backup", file))
     .toMatchObject({ code: 1, stderr: expect.stringMatching(/holds only replays.*move it away/) })
   expect(readFileSync(file, "utf8")).toContain("\"bo\"")
+})
+
+slow(test)("of two backups that overlap, the one that began first yields", async () => {
+  const servers = await market("SQLite")
+  const [first, second] = ["first", "second"].map((name) => join(temporaryDirectory(), name))
+  await servers.start()
+  for (const file of [first!, second!]) await servers.command("backup", file)
+  const yields = (own: string, found: string, changes = {}) =>
+    Effect.runPromise(Effect.flatMap(headerOf(own), (header) => isOvertaken(found, { ...header!, ...changes })))
+  expect(await yields(first!, second!)).toBe(true)
+  expect(await yields(second!, first!)).toBe(false)
+  expect(await yields(first!, second!, { origins: ["another storage"] })).toBe(false)
 })

@@ -38,7 +38,7 @@ describe.skipIf(findChromium() === null)("the lab", () => {
           const wanted = [...quotes, ...parts.map((part) => `<${part}>`)]
           missing.push(...wanted.filter((one) => !shown.includes(one)).map((one) => `${place}: ${one}`))
           assert.isAtMost(await page.evaluate(() => document.documentElement.scrollWidth), width)
-          if (pictures !== undefined && (width === 360 || width > 1000)) {
+          if (pictures !== undefined) {
             await page.screenshot({ path: join(pictures, `lab-${name}-${place}.png`) })
           }
         }

@@ -20,5 +20,8 @@ export default game({
   settle: (saved, result, seat) => {
     if (result.winners.includes(seat)) saved.wins++
   },
+  mergeSaved: (saved, guest) => {
+    saved.wins += guest.wins
+  },
   leaderboards: { wins: (saved) => saved.wins }
 })

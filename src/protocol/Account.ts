@@ -6,6 +6,9 @@ import { PlayerRecord } from "./Players.ts"
 /** The limit of OpenID Connect's `sub`. */
 export const accountIdLengthMax = 255
 
+/** The most aliases that an account brings into rooms. */
+export const aliasesMax = 512
+
 const AccountId = Schema.String.pipe(Schema.minLength(1), Schema.maxLength(accountIdLengthMax))
 
 export const Account = Schema.Struct({
@@ -13,7 +16,7 @@ export const Account = Schema.Struct({
   data: Schema.Unknown,
   /** Set if the game remembers its players. */
   record: optional(PlayerRecord),
-  /** The guest who has last signed in to this account. The account may take over that guest's seats. */
+  /** The alias by which the room knows this account, if any. See `core/room/Aliases`. */
   guest: optional(AccountId)
 })
 export type Account = typeof Account.Type

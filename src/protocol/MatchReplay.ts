@@ -3,7 +3,7 @@
  * time: a frame with whole views, and the frames with differences that follow it (see `core/storage/replays/ReplayFrames`).
  */
 import { Schema } from "effect"
-import { Account } from "./Account.ts"
+import { Account, aliasesMax } from "./Account.ts"
 import { bodyBytesMax } from "./Frame.ts"
 import { Count, Profile, RoomId, SeatId, Seq } from "./Ids.ts"
 import { passesMax, replaysPerPage } from "./Limits.ts"
@@ -78,8 +78,12 @@ export const ReplayQuery = Schema.Union(
 export type ReplayQuery = typeof ReplayQuery.Type
 
 export const ReplayRequest = Schema.Union(
-  /** `account` is the one that the client's node has verified. */
-  Schema.TaggedStruct("player", { query: ReplayQuery, account: Schema.NullOr(Account.fields.id) }),
+  /** `account` is the one that the client's node has verified. A server with `guests` adds its `aliases`. */
+  Schema.TaggedStruct("player", {
+    query: ReplayQuery,
+    account: Schema.NullOr(Account.fields.id),
+    aliases: optional(Schema.Array(Account.fields.id).pipe(Schema.maxItems(aliasesMax)))
+  }),
   /** An operator sees every replay, from every seat, as it was recorded. */
   Schema.TaggedStruct("operator", { query: ReplayQuery }),
   Schema.TaggedStruct("erase", { account: Account.fields.id, isDryRun: Schema.Boolean }),

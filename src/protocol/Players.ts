@@ -67,7 +67,27 @@ const Entry = Schema.Struct({
   isOwn: Schema.Boolean
 })
 
-export const LeaderboardPage = Schema.Struct({ entries: Schema.Array(Entry), next: Schema.NullOr(Schema.String) })
+export const LeaderboardPage = Schema.Struct({
+  entries: Schema.Array(Entry),
+  next: Schema.NullOr(Schema.String),
+  isRebuilding: optional(Schema.Literal(true))
+})
+
+export const ticketLastsMs = 600_000
+
+const Ticket = Schema.String.pipe(Schema.pattern(/^[0-9a-f]{64}$/))
+
+/** The steps of the link with which a guest continues on another device. Only `confirm` uses the ticket up. */
+export const GuestLinkRequest = Schema.Union(
+  Schema.TaggedStruct("create", {}),
+  Schema.TaggedStruct("read", { ticket: Ticket }),
+  Schema.TaggedStruct("confirm", { ticket: Ticket, intoAccount: optional(Schema.Literal(true)) })
+)
+export type GuestLinkRequest = typeof GuestLinkRequest.Type
+
+/** `name` is that of the link's guest, and `isSignedIn` is about the client that has asked. */
+export const GuestLinkAnswer = Schema.Struct({ ticket: Ticket, name: Schema.String, isSignedIn: Schema.Boolean })
+export type GuestLinkAnswer = typeof GuestLinkAnswer.Type
 
 /** What a page learns about its own player. */
 export const OwnPlayer = Schema.Struct({ saved: Schema.Unknown, rating: Schema.Int, isGuest: Schema.Boolean })

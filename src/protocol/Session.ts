@@ -19,7 +19,7 @@ import { Count, Epoch, GroupId, Name, PeerId, Profile, RoomId, SeatId } from "./
 import { listChangesOf } from "./ListChanges.ts"
 import { RoomOptions, Stage } from "./Match.ts"
 import { OwnRoom } from "./OwnRoom.ts"
-import { LeaderboardPage, OwnPlayer } from "./Players.ts"
+import { GuestLinkAnswer, LeaderboardPage, OwnPlayer } from "./Players.ts"
 import { membersMax, ReignCause } from "./Reign.ts"
 import { ReignMarks } from "./ReignMarks.ts"
 import { Grant } from "./SeatTokens.ts"
@@ -229,6 +229,7 @@ const Found = Schema.TaggedStruct("found", {
     Schema.Array(OwnRoom),
     OwnPlayer,
     LeaderboardPage,
+    GuestLinkAnswer,
     Schema.Struct({
       reason: Schema.Union(Refusal, Schema.Literal("busy", "invalid", "unreachable")),
       detail: Schema.String

@@ -7,7 +7,7 @@ import { inputsPerMessageMax, tokenLengthMax } from "./Limits.ts"
 import { Act, Applicant, RoomOptions } from "./Match.ts"
 import { ReplayQuery } from "./MatchReplay.ts"
 import { optional } from "./Optional.ts"
-import { LeaderboardQuery } from "./Players.ts"
+import { GuestLinkRequest, LeaderboardQuery } from "./Players.ts"
 import { Renewal, Retry } from "./SeatTokens.ts"
 import { Subscription } from "./Subscription.ts"
 import { avoidedMax } from "./Unlisted.ts"
@@ -149,6 +149,7 @@ const Find = Schema.TaggedStruct("find", {
     Schema.TaggedStruct("own", { after: optional(OwnRoomsAfter) }),
     Schema.TaggedStruct("player", {}),
     Schema.TaggedStruct("leaderboard", LeaderboardQuery.fields),
+    Schema.TaggedStruct("guest-link", { request: GuestLinkRequest }),
     Schema.TaggedStruct("replay", { query: ReplayQuery })
   )
 })

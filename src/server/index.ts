@@ -12,7 +12,15 @@
 export { type Refusal, refuse } from "../core/data/Refusal.ts"
 export type { Leaderboard, LeaderboardEntry } from "../protocol/Leaderboard.ts"
 export type { RecordingInfo, RecordingOptions } from "../protocol/RecordingInfo.ts"
-export type { LeaderboardOptions, PlayerData, PlayersClient } from "../services/backend/PlayersClient.ts"
+export type {
+  BackendLeaderboard,
+  LeaderboardOptions,
+  ListedPlayer,
+  PlayerData,
+  PlayerList,
+  PlayerListOptions,
+  PlayersClient
+} from "../services/backend/PlayersClient.ts"
 export { type RoomsClient, RoomsFailure } from "../services/backend/RoomsClient.ts"
 export {
   defineServer,

@@ -10,11 +10,11 @@ export const grantDefaultReads = `
     LOOP EXECUTE format('GRANT SELECT ON hostless_files TO %s', one.role); END LOOP;
   END $$`
 
-/** Gives `hostless_refused`, which 0.7.0 lacks, to the roles that may use `hostless_settled`. */
-export const grantRefusedKeys = `
+/** Gives a table of the players that 0.7.0 lacks to the roles that may use `hostless_settled`. */
+export const grantLaterTable = (name: string): string => `
   DO $$ DECLARE one record; BEGIN
     FOR one IN SELECT given.grantee::regrole::text AS role, given.privilege_type AS privilege
       FROM pg_class AS own, aclexplode(coalesce(own.relacl, acldefault('r', own.relowner))) AS given
       WHERE own.oid = 'hostless_settled'::regclass AND given.grantee <> 0
-    LOOP EXECUTE format('GRANT %s ON hostless_refused TO %s', one.privilege, one.role); END LOOP;
+    LOOP EXECUTE format('GRANT %s ON ${name} TO %s', one.privilege, one.role); END LOOP;
   END $$`

@@ -152,7 +152,7 @@ export class ConnectedRoom implements Room {
       { roomList: setup.roomList }
     )
     if (game !== undefined && toolsOf(game).load === null) this.use(game)
-    this.client.signIn.guest = opening.guest
+    this.client.signIn.guest = () => opening.guest(this.client.connection.endpoint?.address)
     this.seating = new Seating(this.client, game, seats, setup.room === undefined, setup.keepSeat)
     this.finder = new Finder(
       this.client,

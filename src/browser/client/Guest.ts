@@ -11,14 +11,30 @@ const usualStorage = (): StorageLike | undefined => {
   }
 }
 
-/** Returns a function that reads the secret, and makes one at the first call. */
-export const guestSecretOf = (game: string | undefined, storage: StorageLike | undefined): () => string => {
-  const store = new TabStore(`hostless:app:${game ?? ""}`, storage ?? usualStorage())
-  return () => {
-    const stored = store.read("guest") ?? ""
-    if (/^[0-9a-f]{32}$/.test(stored)) return stored
-    const secret = randomToken()
-    store.write("guest", secret)
-    return secret
+/** Returns the secret, and makes one at the first call. `address` is that of a server, which may have it in a cookie. */
+export type GuestSecret = (address?: string | null) => string | Promise<string>
+
+/** A page asks for each game's cookie only once, even if that fails. */
+const asked = new Map<string, Promise<unknown>>()
+
+export const guestSecretOf = (game = "", storage?: StorageLike): GuestSecret => {
+  const store = TabStore.ofPage(`hostless:app:${game}`, storage ?? usualStorage())
+  const secret = (): string => {
+    if (!/^[0-9a-f]{32}$/.test(store.read("guest") ?? "")) {
+      store.write("guest", randomToken())
+      asked.delete(game)
+    }
+    return store.read("guest")!
+  }
+  return (address) => {
+    const stored = secret()
+    // @ts-expect-error As above.
+    const hasCookie = !storage && globalThis.document && !import.meta.env?.DEV && address?.startsWith("http")
+    const today = new Date().toDateString()
+    if (!hasCookie || store.read("guest-compared") === `${today} ${stored}`) return stored
+    if (!asked.has(game)) {
+      asked.set(game, import("./compareWithCookie.ts").then((found) => found.compareWithCookie(store, address!, today)))
+    }
+    return asked.get(game)!.then(secret, secret)
   }
 }

@@ -4,7 +4,7 @@ import { roomIn } from "../../protocol/RoomLink.ts"
 import type { Elsewhere } from "../../protocol/Session.ts"
 import type { Clock } from "../webrtc/Clock.ts"
 import { ClientError } from "./ClientError.ts"
-import { guestSecretOf } from "./Guest.ts"
+import { type GuestSecret, guestSecretOf } from "./Guest.ts"
 import { Nodes } from "./Nodes.ts"
 import { isAfterUpdate } from "./reloadForUpdate.ts"
 import type { Announce } from "./RoomNotices.ts"
@@ -53,7 +53,7 @@ export interface Opening {
   readonly clock: Clock
   readonly tab: Tab | null
   readonly seats: Seats
-  readonly guest: () => string
+  readonly guest: GuestSecret
   /** Null outside a browser, and if the app has its own `storage`. */
   readonly index: MatchIndex | null
   /** The key that came with the page's link. */
@@ -100,7 +100,7 @@ export const open = async (options: Options, tab: Tab | null, clock: Clock): Pro
   const { game, seatKey, timeoutMs = usualTimeoutMs(), url } = options
   const href = globalThis.location?.href
   const prefix = game === undefined ? "hostless" : `hostless:app:${game.name}`
-  const store = new TabStore(prefix, options.storage ?? tab?.node.storage)
+  const store = TabStore.ofPage(prefix, options.storage ?? tab?.node.storage)
   const lasting = game === undefined ? new TabStore(prefix, tab?.node.storage ?? localStorageOrNone()) : null
   const browser = tab?.node.page ?? options.browser ?? (options.storage === undefined ? profileOrNone() : null)
   const index = browser && await MatchIndex.open(browser, game?.name, url)

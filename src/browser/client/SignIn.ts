@@ -51,7 +51,7 @@ export class SignIn {
   /** The number of attempts in a row that have left the client without access. */
   failures = 0
   /** Returns the secret of this browser's guest. */
-  guest: (() => string) | undefined
+  guest: (() => string | Promise<string>) | undefined
   private retries = 0
   private refusals = 0
   /** The last token that a node has accepted, and its expiry in milliseconds since 1970. */
@@ -145,11 +145,11 @@ export class SignIn {
     if (line === null) return
     const { isIn: isRenewal, room = null } = line
     const isWanted = (): boolean => line === this.line && (!isRenewal || line.room === room)
-    const asked = line.last.then(() => isWanted() ? this.fetch() : null).then((token) => {
+    const asked = line.last.then(() => isWanted() ? this.fetch() : null).then(async (token) => {
+      const guest = line.hasGuests && isWanted() ? await this.guest?.() : undefined
       if (!isWanted()) return
       line.hasToken = true
       line.sent.push({ token, room })
-      const guest = line.hasGuests ? this.guest?.() : undefined
       this.events.send({ _tag: "sign-in", token, room, ...guest !== undefined && { guest } })
     }, (error: unknown) => {
       if (!isWanted()) return

@@ -5,28 +5,42 @@ import type { SeatToken } from "../../protocol/Ids.ts"
 /** The part of the Web Storage API that the client uses. */
 export type StorageLike = Pick<Storage, "getItem" | "setItem">
 
+/** What each storage has refused, for the stores of `ofPage`. */
+const fallbacks = new WeakMap<object, Map<string, string>>()
+
 export class TabStore {
-  private readonly written = new Map<string, string>()
+  private written = new Map<string, string>()
 
   /** `storage` defaults to `sessionStorage`, so that each tab is a player of its own. */
   constructor(private readonly prefix: string, private readonly storage?: StorageLike) {}
 
+  /** A store whose fallback lasts as long as the page, so that all calls share it as they would the storage. */
+  static ofPage(prefix: string, storage?: StorageLike): TabStore {
+    const store = new TabStore(prefix, storage)
+    const owner = storage ?? globalThis.window ?? store
+    store.written = fallbacks.get(owner) ?? store.written
+    fallbacks.set(owner, store.written)
+    return store
+  }
+
   read(name: string): string | null {
+    const key = `${this.prefix}:${name}`
     try {
-      return this.written.get(name) ?? this.backing?.getItem(`${this.prefix}:${name}`) ?? null
+      return this.written.get(key) ?? this.backing?.getItem(key) ?? null
     } catch {
       return null
     }
   }
 
   write(name: string, value: string): void {
-    this.written.set(name, value)
+    const key = `${this.prefix}:${name}`
+    this.written.set(key, value)
     try {
       const { backing } = this
       if (backing === undefined) return
-      backing.setItem(`${this.prefix}:${name}`, value)
+      backing.setItem(key, value)
       // Another client of this page may change it.
-      this.written.delete(name)
+      this.written.delete(key)
     } catch {
       // The value lasts until the page is closed.
     }
@@ -34,9 +48,10 @@ export class TabStore {
 
   /** Only for a browser's own storages. */
   remove(name: string): void {
-    this.written.delete(name)
+    const key = `${this.prefix}:${name}`
+    this.written.delete(key)
     try {
-      ;(this.backing as Storage).removeItem(`${this.prefix}:${name}`)
+      ;(this.backing as Storage).removeItem(key)
     } catch {
       // A storage that is disabled holds nothing.
     }

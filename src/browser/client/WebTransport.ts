@@ -75,7 +75,10 @@ const keyOfLink = async (store: TabStore, timeoutMs: number): Promise<string> =>
   }
   if (key !== null && /^(?:[0-9a-f]{32}|p1-[0-9a-z]{32})$/i.test(key)) {
     store.write("key", key)
-    history.replaceState(history.state, "", withRoom(location.pathname + location.search, roomIn(location.hash)))
+    // A guest's ticket stays until `readGuestLink` takes it.
+    const [guest] = /hostless-guest=\w+/.exec(hash) ?? []
+    const path = location.pathname + location.search + (guest ? `#${guest}` : "")
+    history.replaceState(history.state, "", withRoom(path, roomIn(location.hash)))
   }
   return store.read("key") ?? ""
 }

@@ -23,6 +23,7 @@ export type { QueuePlace } from "./Connection.ts"
 export type { GameRoom, Turn } from "./Context.ts"
 /** For the modules that the Vite plugin writes. @internal */
 export { absentRule, describedGame } from "./DescribedGame.ts"
+export { createGuestLink, type GuestLink, type GuestLinkOptions, readGuestLink } from "./guestLinks.ts"
 export { host } from "./host.ts"
 export type { HostOptions, TabRoom } from "./HostOptions.ts"
 export { type ListOptions, listOwnRooms, type OwnRoom } from "./listOwnRooms.ts"

@@ -8,6 +8,8 @@ import type { Wanted } from "./Finder.ts"
 import { guestSecretOf } from "./Guest.ts"
 import { invalid } from "./Seating.ts"
 import { siteFolder } from "./tab/SiteFolder.ts"
+import { parseUrl } from "./WebSocketEndpoint.ts"
+import { meta } from "./WebTransport.ts"
 
 /** These mean the same as for `connect`. */
 export type PlayerOptions<G extends AnyGame = AnyGame> = Pick<
@@ -35,11 +37,11 @@ export interface OwnPlayer<Saved = unknown> {
   readonly isGuest: boolean
 }
 
-const read = async <A>(call: string, options: PlayerOptions, clock: Clock, wanted: Wanted): Promise<A> => {
+export const read = async <A>(call: string, options: PlayerOptions, clock: Clock, wanted: Wanted): Promise<A> => {
   const gameMistake = gameProblem(call, options.game)
   if (gameMistake !== null) invalid(gameMistake)
   if (options.url === undefined && options.transport === undefined && siteFolder() !== null) {
-    invalid("Saved data and leaderboards need a server, but this game runs between tabs.")
+    invalid("Guests, saved data and leaderboards need a server, but this game runs between tabs.")
   }
   return reach({ ...options, roomList: false }, null, clock, async ({ close, finder }) => {
     const found: unknown = await finder.find(wanted)
@@ -72,8 +74,12 @@ export const loadLeaderboard = (options: LeaderboardOptions): Promise<Leaderboar
 
 /** The headers with which a request to a server file's `routes` is the local player's: the `token`, or else the guest. */
 export const authHeaders = async (
-  { game, storage, token }: Pick<PlayerOptions, "game" | "storage" | "token">
+  { game, storage, token, url }: Pick<PlayerOptions, "game" | "storage" | "token" | "url">
 ): Promise<{ readonly authorization: string }> => {
   const given = typeof token === "function" ? await token() : token
-  return { authorization: `Bearer ${given ?? `guest:${guestSecretOf(game.name, storage)()}`}` }
+  if (given != null) return { authorization: `Bearer ${given}` }
+  const root = meta("hostless-node")
+  const [node] = [typeof url === "function" ? await url() : url ?? (root && new URL(root, location.href).href)].flat()
+  const address = node && parseUrl(node, "").base.href
+  return { authorization: `Bearer guest:${await guestSecretOf(game.name, storage)(address)}` }
 }

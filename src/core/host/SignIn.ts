@@ -6,6 +6,8 @@ import { check, type Checked } from "../data/ClientValues.ts"
 
 export interface Verified {
   readonly account: Account
+  /** The ids of the guests that the account has been. Set only by a server with `guests`. */
+  readonly aliases?: ReadonlyArray<string> | undefined
   readonly name: string | null
   /** Milliseconds since 1970, or null. */
   readonly expiresAtMs: number | null

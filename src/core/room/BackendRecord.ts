@@ -24,6 +24,14 @@ export const placeholderName = (seat: SeatId): string => `Player ${seat}`
 export const admits = (admitted: BackendRecord["admitted"], accountId: string | undefined): boolean =>
   admitted === undefined || (accountId !== undefined && admitted.includes(accountId))
 
+/** Passes a guest's reservation on to the account, so that removing the account ends it. */
+export const withSuccessor = <State extends RoomState>(state: State, guest: string | undefined, id: string): State => {
+  const admitted = state.backend?.admitted
+  return admitted === undefined || admitted.includes(id)
+    ? state
+    : withRecord(state, { admitted: admitted.map((one) => one === guest ? id : one) })
+}
+
 export const idsOf = (seats: ReadonlyArray<SeatRecord>): ReadonlyArray<string> =>
   seats.flatMap(({ account }) => account?.id ?? [])
 

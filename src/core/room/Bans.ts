@@ -4,7 +4,7 @@ import type { TokenHash } from "../../protocol/Ids.ts"
 import { bannedMax, barredEarlierDigits, barredEarlierMax } from "../../protocol/Moderation.ts"
 import { hashToken, tokenOfAccount } from "./SeatTokens.ts"
 
-export const hashOfAccount = (id: string): TokenHash => hashToken(tokenOfAccount({ id, data: null }))
+export const hashOfAccount = (id: string): TokenHash => hashToken(tokenOfAccount({ id }))
 
 export const isBanned = ({ banned }: Pick<RoomState, "banned">, hash: TokenHash): boolean =>
   banned?.includes(hash) === true

@@ -8,7 +8,7 @@ import { derive } from "../data/SecretRandom.ts"
 import { asStored } from "../data/StoredForm.ts"
 import { withoutSeat } from "./Announcing.ts"
 import { afterCall, type Applying, around, callIn, withResult } from "./Applying.ts"
-import { idsOf, isUnclaimed, withFormer } from "./BackendRecord.ts"
+import { idsOf, isUnclaimed, withFormer, withSuccessor } from "./BackendRecord.ts"
 import { withBan } from "./Bans.ts"
 import type { Command } from "./Commands.ts"
 import { playerOptionsProblem } from "./context/PlayerOptions.ts"
@@ -112,7 +112,7 @@ export const adopted = (rules: AnyRules, state: RoomState, event: EventOf<"adopt
   const profile = { ...guest.profile, name }
   const aliases = [...guest.aliases ?? [], guest.tokenHash].slice(-2)
   const next = withSeat(
-    withFormer(state, idsOf([guest])),
+    withSuccessor(withFormer(state, idsOf([guest])), guest.account?.id, account.id),
     seat,
     () => ({ ...guest, account: keepingRecord(account, guest.account), aliases, profile, tokenHash })
   )

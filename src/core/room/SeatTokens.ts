@@ -17,13 +17,14 @@ const derived = (first: SeatToken, salt: string): SeatToken =>
   digest(`hostless seat token ${first} ${salt}`).slice(0, 32) as SeatToken
 
 /** The token that names an account's seat in every room. It proves nothing, because only `account` moves that seat. */
-export const tokenOfAccount = ({ id }: Account): SeatToken => digest(`hostless account ${id}`).slice(0, 32) as SeatToken
+export const tokenOfAccount = ({ id }: Pick<Account, "id">): SeatToken =>
+  digest(`hostless account ${id}`).slice(0, 32) as SeatToken
 
 /** Whether `proof` is the seat's current token. A seat from an earlier release still has its first one. */
 export const proves = (proof: SeatToken | undefined, { current, tokenHash }: SeatRecord): boolean =>
   proof !== undefined && hashToken(proof) === (current?.hash ?? tokenHash)
 
-export const isGuest = (account: Account | undefined): boolean => account?.id.startsWith("guest:") ?? true
+export const isGuest = (account: Pick<Account, "id"> | undefined): boolean => account?.id.startsWith("guest:") ?? true
 
 /** Whether an account can adopt the seat. Anybody can work out the first token of a guest's id, so that is no proof. */
 export const isGuestSeat = ({ account, current }: SeatRecord): boolean =>

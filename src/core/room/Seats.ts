@@ -5,6 +5,7 @@ import type { PeerId, SeatId, SeatToken, TokenHash } from "../../protocol/Ids.ts
 import { type Applicant, type MatchView, playersMax, type RoomOptions } from "../../protocol/Match.ts"
 import type { CurrentToken } from "../../protocol/SeatTokens.ts"
 import { isUnclaimed, placeholderName } from "./BackendRecord.ts"
+import { hashOfAccount } from "./Bans.ts"
 import * as Match from "./Match.ts"
 import * as Moderation from "./Moderation.ts"
 import { unlike } from "./PlayerColors.ts"
@@ -82,6 +83,10 @@ export const back = (
   return isThere && record.awaySince !== null ? [event] : []
 }
 
+/** The hash of the alias by which the room knows the player's account, if there is one. */
+export const formerHashes = (account: Account | undefined): ReadonlyArray<TokenHash> =>
+  account?.guest === undefined ? [] : [hashOfAccount(account.guest)]
+
 /** Whether the seat belongs to the guest who has signed in to this account. */
 export const isFormerSeatOf = ({ guest }: Account) => ({ account }: SeatRecord): boolean =>
   guest !== undefined && account?.id === guest
@@ -117,6 +122,7 @@ export const fresh = (
     : undefined
   if (isFull && bot === undefined) return "full"
   const gone = bot ?? (state.seats.length >= seatsMax ? state.seats.find((one) => !isHere(one)) : undefined)
+  const aliases = [...alias !== undefined && isGuest(account) ? [alias] : [], ...formerHashes(account)]
   const colors = new Set(state.seats.filter((one) => one !== gone).map((one) => one.profile.color))
   return [
     ...(gone === undefined ? [] : [{ _tag: "left" as const, seat: gone.seat }]),
@@ -129,7 +135,7 @@ export const fresh = (
       node,
       ...(next !== undefined && { current: next }),
       ...(account !== undefined && { account }),
-      ...(alias !== undefined && isGuest(account) && { aliases: [alias] })
+      ...(aliases.length > 0 && { aliases })
     }
   ]
 }

@@ -106,7 +106,7 @@ export interface SavedRules<Saved> {
   readonly savedDefaults?: Frozen<Saved>
   /** Updates one player's data from a result, in place, and exactly once. */
   readonly settle?: (saved: Draft<Saved>, result: SettledResult, seat: number) => void
-  /** Adds a guest's data to the account's, in place, if a guest signs in and both have some. @default the account's is used */
+  /** Adds a guest's data to the account's, in place, if both have some. A server with `guests` and `onAuth` needs it. */
   readonly mergeSaved?: (saved: Draft<Saved>, guest: Saved) => void
   /** Each returns the data in the next form. Add one whenever old data no longer fits `Saved`, and never remove one. */
   readonly savedMigrations?: ReadonlyArray<(old: any) => unknown>

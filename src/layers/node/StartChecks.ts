@@ -11,7 +11,7 @@ export class StartError extends DetailedError<StartError>()("StartError", {}) {}
 /** Why the hooks do not fit the game, or null. */
 export const hooksProblem = (
   { AccountData, Effect, match, name, remembers }: AnyGame,
-  { guests, onEffect, onMatchEnd }: ServerHooks
+  { guests, onAuth, onEffect, onMatchEnd }: ServerHooks
 ): string | null => {
   if (Effect !== undefined && onEffect === undefined) {
     return `${name} has effects, but nothing would handle them. Add --server with a file that has onEffect.`
@@ -22,6 +22,11 @@ export const hooksProblem = (
   const data = guests ? dataOf(guests === true ? undefined : guests.data, AccountData) : null
   if (typeof data === "string") {
     return `A guest's data must match the AccountData schema of ${name}. Set it in the server file, as guests: { data }.`
+  }
+  if (guests && onAuth !== undefined && remembers?.Saved !== undefined && remembers.merge === undefined) {
+    return `${name} has Saved, and the server file has guests and onAuth, so a guest can sign in to an account that has data too. `
+      + "Say how the two merge, in the game: mergeSaved: (saved, guest) => { saved.wins += guest.wins }. "
+      + "Adding also adds whatever a new guest gets for free, so subtract that, or take the larger value."
   }
   return match === undefined && remembers === undefined && onMatchEnd !== undefined
     ? `The server file has onMatchEnd, but ${name} has no matches. Let its rules emit an effect instead.`

@@ -4,25 +4,51 @@ import type { Source } from "../../core/network/admission/Source.ts"
 import type { Account } from "../../protocol/Account.ts"
 import type { BackupPage } from "../../protocol/BackupCalls.ts"
 import type { RoomSnapshot } from "../../protocol/Event.ts"
-import type { Leaderboard } from "../../protocol/Leaderboard.ts"
 import type { MatchResult } from "../../protocol/Outbox.ts"
-import type { LoadedRecords, PlayerRecord, Stakes } from "../../protocol/Players.ts"
+import type { GuestLinkAnswer, GuestLinkRequest, LoadedRecords, PlayerRecord, Stakes } from "../../protocol/Players.ts"
 import type { PageRequest, RestoredPage } from "../../protocol/StorageCalls.ts"
 import type { SignIn } from "../../protocol/Stores.ts"
-import type { LeaderboardOptions, PlayerData } from "../backend/PlayersClient.ts"
+import type {
+  BackendLeaderboard,
+  LeaderboardOptions,
+  PlayerData,
+  PlayerList,
+  PlayerListOptions
+} from "../backend/PlayersClient.ts"
 import { Accounts } from "./Accounts.ts"
 import type { RoomsError } from "./RoomsError.ts"
 
 type Call<A> = Effect.Effect<A, RoomsError>
 
 /** What an account brings into a room, besides its id and data. */
-export type Remembered = Pick<Account, "guest" | "record">
+export interface Remembered extends Pick<Account, "record"> {
+  /** The ids of the guests that this player has been. */
+  readonly aliases: ReadonlyArray<string>
+}
+
+export interface Arrival {
+  /** If it belongs to a guest, that guest becomes an alias of the account. */
+  readonly secret: string | null
+  /** The name that `onAuth` has returned. */
+  readonly name: string | null
+  readonly entersRoom: boolean
+}
 
 export interface PlayersService {
   /** The id of the guest who has this secret, and is created if necessary. Fails with `limit` if the address has created too many. */
   readonly guestOf: (secret: string, source: Source) => Call<string>
-  /** Call it for each sign-in. If `secret` belongs to a guest, that guest's data passes to the account. */
-  readonly signedIn: (account: string, secret: string | null, entersRoom: boolean) => Call<Remembered>
+  /** Whether the secret's guest has had a seat or data. */
+  readonly hasPlayed: (secret: string) => Call<boolean>
+  /** Makes, reads or follows the link with which a guest continues on another device. Fails with `refused` for the player to read. */
+  readonly link: (account: string, request: GuestLinkRequest) => Call<GuestLinkAnswer>
+  /** Call it for each sign-in. */
+  readonly signedIn: (account: string, arrival: Arrival) => Call<Remembered>
+  /** Call it when the player asks for a seat under this name. */
+  readonly seated: (account: string, name: string) => Call<void>
+  /** Tries all merges of guests' data that have failed. */
+  readonly mergeAll: Call<void>
+  /** This id, followed by the others that the same person has. */
+  readonly idsOf: (account: string) => Call<ReadonlyArray<string>>
   /** The record with which the account begins a match. Null if the game remembers nothing. */
   readonly recordOf: (account: string) => Call<PlayerRecord | null>
   /** The records of a room's players, once the room's own results are part of them. */
@@ -30,9 +56,15 @@ export interface PlayersService {
   /** Applies a result to each player who does not have it yet. One player's failure does not hold up the others. */
   readonly settle: (result: MatchResult, stakes: Stakes) => Call<void>
   readonly read: (account: string) => Call<PlayerData | null>
+  /** Like `read`, but an alias never stands for its account. */
+  readonly readOwn: (account: string) => Call<PlayerData | null>
+  readonly list: (options: PlayerListOptions) => Call<PlayerList>
+  readonly setName: (account: string, name: string | null) => Call<void>
   readonly update: (account: string, change: (saved: unknown) => unknown, key?: string) => Call<PlayerData>
   /** `reader` is the account whose entry is marked. */
-  readonly leaderboard: (name: string, options: LeaderboardOptions, reader?: string) => Call<Leaderboard>
+  readonly leaderboard: (name: string, options: LeaderboardOptions, reader?: string) => Call<BackendLeaderboard>
+  /** The number of players whom the leaderboards' rules cannot read. */
+  readonly skipped: Call<number>
   /** The guests who have signed in to this account. `erase` deletes them with it. */
   readonly guestsOf: (account: string) => Call<ReadonlyArray<string>>
   readonly erase: (account: string) => Call<void>

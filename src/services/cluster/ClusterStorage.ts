@@ -49,8 +49,9 @@ export interface SnapshotJournal {
 }
 
 export interface PlayerReader extends Pick<PlayerDatabaseService, "read"> {
-  /** Tables that an earlier release has created lack `hostless_refused` until a server uses them. */
+  /** Tables that an earlier release has created lack `hostless_refused` and `hostless_notes` until a server uses them. */
   readonly hasRefusedKeys: boolean
+  readonly hasNotes: boolean
 }
 
 /** The rooms and the players as they were at one moment. */

@@ -27,6 +27,7 @@ export default game({
   Saved: Schema.Struct({ gold: Schema.Int, swords: Schema.Int, gems: Schema.Int, wins: Schema.Int }),
   savedDefaults: { ...${JSON.stringify(atFirst)}, gems: 0, wins: 0 },
   settle: (saved, result, seat) => { if (result.winners.includes(seat)) saved.wins++ },
+  mergeSaved: (saved, guest) => { saved.gems += guest.gems; saved.wins += guest.wins },
   leaderboards: { wins: (saved) => saved.wins },
   replays: { keepMs: 86_400_000 },
   ${more}

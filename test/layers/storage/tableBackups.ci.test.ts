@@ -51,7 +51,11 @@ const linesOf = async (page: (after: string | null) => Effect.Effect<BackupPage,
 
 const playersIn = (database, cluster: string) =>
   linesOf((after) =>
-    PlayerBackup.page({ ...database, hasRefusedKeys: true }, cluster, { store: "players", after, purpose: "backup" })
+    PlayerBackup.page({ ...database, hasRefusedKeys: true, hasNotes: true }, cluster, {
+      store: "players",
+      after,
+      purpose: "backup"
+    })
   )
 
 const replaysIn = (database, purpose: "move" | "rehearsal" = "move") =>

@@ -7,7 +7,7 @@ const store = "layers/host/players/PlayerStore.ts"
 export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "recognising a result that has been settled",
-    edits: [edit(store, "row === undefined || (yield* this.outcomeOf(chain, key)) !== null", "row === undefined")],
+    edits: [edit(store, "(yield* this.tables.outcomeOf(holders, key)) !== null", "false")],
     scenario: "counts a result once although it is delivered again",
     caughtBy: /^repeated/
   },
@@ -19,7 +19,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "following a guest who has signed in",
-    edits: [edit(store, "return row?.successor == null\n", "return true\n")],
+    edits: [edit("layers/host/players/People.ts", "return row?.successor == null\n", "return true\n")],
     scenario: "keeps a result while settle fails, lets it follow a sign-in, and never recreates an erased account",
     caughtBy: /^lost/
   },
@@ -34,5 +34,29 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     edits: [edit("core/room/queue/Lineups.ts", "if (state.lineup !== undefined) {", "if (false) {")],
     scenario: "makes a player who leaves lose while their team wins, and admits no stranger or bot",
     caughtBy: /^stranger/
+  },
+  {
+    lacks: "keeping a guest's seat from other accounts of its browser",
+    edits: [edit("core/client/session/Tenure.ts", "this.player.aliases === undefined ||", "true ||")],
+    scenario: "keeps the rooms, seats and replays of all an account's guests, and none for their secrets",
+    caughtBy: /^another account/
+  },
+  {
+    lacks: "giving an account only one of its aliases' seats",
+    edits: [edit("core/room/Aliases.ts", "hasLeft(state, id)", "false")],
+    scenario: "gives an account one of two aliases' seats in a match, even after it has left that one",
+    caughtBy: /^second seat/
+  },
+  {
+    lacks: "using a guest's ticket up",
+    edits: [edit("layers/host/players/GuestStore.ts", "people.absorb(guest, own, spend)", "people.absorb(guest, own)")],
+    scenario: "moves a guest by a link that works once and only when confirmed, and keeps the browser's own guest",
+    caughtBy: /^twice/
+  },
+  {
+    lacks: "marking the scores that other rules write",
+    edits: [edit("layers/storage/players/PlayerNotes.ts", "${condition} AND ${isOther}", "false")],
+    scenario: "ranks again after a deploy, and leaves the board to the new version while the old one still runs",
+    caughtBy: /^written by the old version/
   }
 ]

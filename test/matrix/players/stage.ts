@@ -6,6 +6,8 @@ import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { DatabaseSync } from "node:sqlite"
 import type { GameRoom, Leaderboard, LeaderboardOptions, OwnPlayer } from "../../../src/browser/client/index.ts"
+import { listIn } from "../../../src/browser/client/listOwnRooms.ts"
+import { listReplaysIn } from "../../../src/browser/client/listReplays.ts"
 import { leaderboardIn, playerIn } from "../../../src/browser/client/players.ts"
 import type { AnyGame } from "../../../src/entries/games.ts"
 import * as PlayersStored from "../../../src/layers/host/players/PlayersStored.ts"
@@ -21,6 +23,7 @@ import { WebStorage } from "../../layers/tab/evenings/Browser.ts"
 import { Thread, type World } from "../../layers/tab/evenings/World.ts"
 import type { JoinOptions } from "../harness/Driver.ts"
 import type { Running } from "../harness/Running.ts"
+import { memoryDatabase } from "../replayGames.ts"
 import { type Options, story } from "../ways.ts"
 import type { Doubles } from "./game.ts"
 
@@ -38,7 +41,8 @@ export class Stage {
     readonly running: Running,
     readonly world: World,
     readonly logs: ReadonlyArray<string>,
-    private readonly file: string
+    private readonly file: string,
+    private readonly servicesFor: (game: AnyGame) => Layer.Layer<never>
   ) {}
 
   /** Opens the player's page, as a guest unless the options have a token. */
@@ -82,8 +86,14 @@ export class Stage {
     return database.prepare(sql).all().map((row) => ({ ...row }))
   }
 
-  readonly redeploy = async (game: AnyGame): Promise<void> => {
-    await this.running.redeploy({ game, services: servicesOf(game, this.file) })
+  readonly rooms = async (name: string, token: string | null = null): Promise<ReadonlyArray<string>> =>
+    (await listIn({ ...this.reader(name), token }, new Thread(this.world).clock)).map(({ id }) => id).sort()
+
+  readonly replays = async (name: string, token: string | null = null): Promise<ReadonlyArray<string>> =>
+    (await listReplaysIn({ ...this.reader(name), token }, new Thread(this.world).clock)).map(({ id }) => id).sort()
+
+  readonly redeploy = async (game: AnyGame, nodes?: ReadonlyArray<string>): Promise<void> => {
+    await this.running.redeploy({ game, services: this.servicesFor(game) }, nodes)
     await this.running.settle()
   }
 
@@ -92,7 +102,7 @@ export class Stage {
     return { storage: this.browsers.get(name)!, token: null }
   }
 
-  private reader(name: string) {
+  readonly reader = (name: string) => {
     const endpoints = async () => this.running.servers.endpoints(name, {})
     return { ...this.browserOf(name), game: this.running.release.game, transport: { endpoints } }
   }
@@ -132,11 +142,19 @@ export const staged = async (
 ): Promise<void> => {
   const directory = mkdtempSync(join(tmpdir(), "hostless-players-"))
   const file = join(directory, "players.sqlite")
+  const replays = game.replays === undefined ? Layer.empty : memoryDatabase().services
+  const servicesFor = (rules: AnyGame): Layer.Layer<never> => Layer.merge(servicesOf(rules, file), replays)
   // A server's usual limit. Each party waits in a room of its own.
-  const release = { roomsMax: ofServer.rooms, services: servicesOf(game, file) }
-  await story("runners", game, hooks, (running, world, logs) => tell(new Stage(running, world, logs, file)), {
-    release,
-    ...options
-  })
+  const release = { roomsMax: ofServer.rooms, services: servicesFor(game) }
+  await story(
+    "runners",
+    game,
+    hooks,
+    (running, world, logs) => tell(new Stage(running, world, logs, file, servicesFor)),
+    {
+      release,
+      ...options
+    }
+  )
     .finally(() => rmSync(directory, { recursive: true }))
 }

@@ -6,6 +6,7 @@ import { refuse, type RoomsFailure, type ServerHooks } from "../../../src/server
 import type { PlayersClient } from "../../../src/services/backend/PlayersClient.ts"
 import type { Play } from "../../mutation/Mutant.ts"
 import { reasonOf } from "../cells.ts"
+import { aliasStories } from "./aliasStories.ts"
 import { Doubles, doublesWith } from "./game.ts"
 import { type Page, type Stage, staged, teamOf } from "./stage.ts"
 
@@ -231,7 +232,7 @@ export const stories = {
       const later = await open("Tablet", { room: "a", token: "ada" })
       expect([later.seat, later.players.length]).toEqual([guest.seat, 1])
       expect(await board("Ada", { board: "wins", token: "ada" })).toEqual(
-        { entries: [{ rank: 1, isExact: true, name: "Phone", score: 2, isOwn: true }], next: null }
+        { entries: [{ rank: 1, isExact: true, name: "Tablet", score: 2, isOwn: true }], next: null }
       )
     }, alone),
 
@@ -316,7 +317,7 @@ export const stories = {
       expect(JSON.stringify(query("SELECT * FROM hostless_players"))).not.toContain(secret)
     }, alone),
 
-  "limits the new guests of one address, and deletes only those who have never played": () =>
+  "limits the new guests of one address, and deletes only those who have never had a seat": () =>
     staged(Doubles, async ({ match, open, query, running, world }) => {
       const visit = (name: string) =>
         reasonOf(open(name, { address: "10.1.2.3", spectate: true }).then((page) => page.close()))
@@ -345,6 +346,8 @@ export const stories = {
   }
 }
 
-export type Scenario = keyof typeof stories
+const all = { ...stories, ...aliasStories }
 
-export const play: Play<Scenario> = (title) => stories[title]().then(() => null, ({ message }: Error) => message)
+export type Scenario = keyof typeof all
+
+export const play: Play<Scenario> = (title) => all[title]().then(() => null, ({ message }: Error) => message)

@@ -64,6 +64,8 @@ export interface Player {
   readonly account?: Account
   /** With `account`, the client's own first token. */
   readonly clientToken?: SeatToken
+  /** The ids of the guests that the account has been. Set only by a server with `guests`. */
+  readonly aliases?: ReadonlyArray<string> | undefined
   /** See `Join.keepsSeat`. */
   readonly keepsSeat?: boolean | undefined
   /** Set unless the player has asked for the seat. */

@@ -9,6 +9,7 @@ import type { SeatRecord } from "../../../protocol/Event.ts"
 import type { PeerId, TokenHash } from "../../../protocol/Ids.ts"
 import type { TakeSeat } from "../../../protocol/Input.ts"
 import type { Grant } from "../../../protocol/SeatTokens.ts"
+import * as Aliases from "../../room/Aliases.ts"
 import { contains, type RoomState } from "../../room/Room.ts"
 import { Claim, hashToken, isGuest, isGuestSeat } from "../../room/SeatTokens.ts"
 import type { Player } from "./State.ts"
@@ -29,9 +30,29 @@ export class Tenure {
     this.isRequestPending = player.retry === undefined
   }
 
-  /** Whether the account would take over the seat that its client has had as a guest. */
+  /** Whether the account would take over a seat that it has had as a guest. */
   get adopts(): boolean {
+    return this.keepsSeat || (this.player.aliases ?? []).length > 0
+  }
+
+  private get keepsSeat(): boolean {
     return this.player.keepsSeat === true && !isGuest(this.player.account)
+  }
+
+  /** Whether the client's tokens entitle the account to this seat. A server with `guests` knows whose each guest's seat is. */
+  private mayProve(record: SeatRecord): boolean {
+    return this.keepsSeat && isGuestSeat(record) && (this.player.aliases === undefined || record.account === undefined)
+  }
+
+  private seatsOfAliases(state: RoomState | null): ReadonlyArray<SeatRecord> {
+    const { account, aliases } = this.player
+    return state?.ended === false && account && aliases ? Aliases.seatsOf(state, account.id, aliases) : []
+  }
+
+  /** Whether the client has only come to give up a seat, and there is none. */
+  private hasNothingToLeave(state: RoomState | null): boolean {
+    return this.player.retry?.isLeaving === true && this.recordIn(state) === undefined &&
+      this.seatsOfAliases(state).length === 0
   }
 
   recordIn(state: RoomState | null): SeatRecord | undefined {
@@ -56,7 +77,7 @@ export class Tenure {
     const { claim, grant, isRequestPending, player, replaced } = this
     if (state === null || state.ended) return false
     const record = this.recordIn(state)
-    if (record === undefined && player.retry?.isLeaving) return grant === undefined || contains(state, grant)
+    if (this.hasNothingToLeave(state)) return grant === undefined || contains(state, grant)
     if (record === undefined) {
       return !isRequestPending && state.seats.some(({ aliases }) => aliases?.includes(claim.tokenHash))
     }
@@ -73,17 +94,24 @@ export class Tenure {
     if (retry === undefined || clientToken === undefined || this.recordIn(state) !== undefined) return false
     if (state === null) return !adopts && (grant?.holder ?? claim.tokenHash) !== claim.tokenHash
     const own = new Claim(clientToken, renewal)
-    return !state.ended && state.seats.some((record) => own.holds(record) && !(adopts && isGuestSeat(record)))
+    const ofAliases = this.seatsOfAliases(state)
+    return !state.ended &&
+      state.seats.some((record) => own.holds(record) && !this.mayProve(record) && !ofAliases.includes(record))
   }
 
   /** The fields of a `take-seat`. Null if it would seat a client that is leaving. */
   request(state: RoomState | null, node: PeerId, salt: string): Request | null {
-    const { account, clientToken, renewal } = this.player
+    const { account, aliases, clientToken, renewal } = this.player
     const record = this.recordIn(state)
-    if (record === undefined && this.player.retry?.isLeaving) return null
+    if (this.hasNothingToLeave(state)) return null
     const request = this.claim.request(record, node, salt)
-    if (record !== undefined || clientToken === undefined || !(this.adopts || isGuest(account))) return request
-    const proof = this.adopts && state?.ended === false && new Claim(clientToken, renewal).guestProof(state.seats)
+    if (record !== undefined || clientToken === undefined) return request
+    const own = new Claim(clientToken, renewal)
+    const isOpen = state?.ended === false
+    const guest = isOpen && account && aliases && Aliases.knownIn(state, account.id, aliases, (one) => own.holds(one))
+    if (guest) return { ...request, account: { ...account, guest } }
+    if (!this.keepsSeat && !isGuest(account)) return request
+    const proof = isOpen && own.guestProof(state.seats.filter((one) => this.mayProve(one)))
     return proof ? { ...request, proof } : { ...request, alias: hashToken(clientToken) }
   }
 }

@@ -90,9 +90,9 @@ export const settled = (
 /** An account's progress once a guest has signed in to it. Of two ratings, the account's stays. */
 export const merged = (rules: PlayerRules, account: Progress, guest: Progress): Progress => {
   const { merge } = rules
-  const mayMerge = merge !== undefined && account.saved !== undefined && guest.saved !== undefined
-  const own = mayMerge ? changed(rules, account, (saved) => merge(saved, savedOf(rules, guest.saved))) : account
-  return { ...guest, ...own }
+  if (account.saved === undefined || guest.saved === undefined) return { ...guest, ...account }
+  if (merge === undefined) throw new TypeError("Both players have saved data, and the game has no mergeSaved.")
+  return { ...guest, ...changed(rules, account, (saved) => merge(saved, savedOf(rules, guest.saved))) }
 }
 
 export const ratingBoard = "rating"

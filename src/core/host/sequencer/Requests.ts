@@ -59,14 +59,15 @@ export const seatingBy = (awayMs: AwayMs): Seating => (rules, state, taker) => {
     const isMove = state.seats.some((one) => one.tokenHash === tokenHash && one.awaySince === null)
     return isMove && rules.has.back ? back.map((event) => ({ ...event, isMove })) : back
   }
-  if (!admits(state.backend?.admitted, account?.id) || isFinished(state)) {
+  if (Seats.formerHashes(account).some((hash) => Moderation.refusalOf(state, hash) === "removed")) return "removed"
+  const hasFormerSeat = account !== undefined && state.seats.some(Seats.isFormerSeatOf(account))
+  const isAdmitted = [account?.id, account?.guest].some((id) => admits(state.backend?.admitted, id))
+  if (!hasFormerSeat && (!isAdmitted || isFinished(state))) {
     return Moderation.refusalOf(state, tokenHash) ?? "locked"
   }
   // A newcomer waits until the room resumes.
   if (state.suspended !== undefined) return []
-  if (account !== undefined && (proof !== undefined || state.seats.some(Seats.isFormerSeatOf(account)))) {
-    return Seats.adopt(state, taker, account)
-  }
+  if (account !== undefined && (proof !== undefined || hasFormerSeat)) return Seats.adopt(state, taker, account)
   if (!Seats.admits(rules, state.match)) return "started"
   return Lineups.refusalOf(rules, state, taker) ?? Seats.fresh(
     state,

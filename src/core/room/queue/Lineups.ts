@@ -1,14 +1,14 @@
 /** A room's side of the queue (see `protocol/Queue`): whom it admits, when it may start, and its teams and bots. */
 import type { RoomSnapshot as RoomState, SeatRecord } from "../../../protocol/Event.ts"
 import type { SeatId, TokenHash } from "../../../protocol/Ids.ts"
-import type { Applicant, RoomOptions } from "../../../protocol/Match.ts"
+import type { RoomOptions } from "../../../protocol/Match.ts"
 import type { Party } from "../../../protocol/Queue.ts"
 import { isQuickRoom } from "../../../protocol/Unlisted.ts"
 import { isOn, isOpen } from "../Match.ts"
 import { playerColors, unlike } from "../PlayerColors.ts"
 import type { AnyRules } from "../Rules.ts"
 import { ratingOf } from "../SavedData.ts"
-import { limit } from "../Seats.ts"
+import { formerHashes, limit, type Taker } from "../Seats.ts"
 import { digest } from "../SeatTokens.ts"
 
 /** How long the players of a lineup have to arrive and be ready. */
@@ -34,6 +34,8 @@ const peopleIn = ({ seats }: RoomState): ReadonlyArray<SeatRecord> => seats.filt
 const isAmong = (members: ReadonlyArray<string>, { aliases = [], tokenHash }: SeatRecord): boolean =>
   [tokenHash, ...aliases].some((hash) => members.includes(idOf(hash)))
 
+export const isInLineup = (state: RoomState, hash: TokenHash): boolean => membersOf(state).includes(idOf(hash))
+
 export const hasBots = (rules: AnyRules, state: RoomState): boolean =>
   membersOf(state).length < limit(rules, state.options)
 
@@ -52,10 +54,14 @@ export const playersMin = (rules: AnyRules, state: RoomState): number | null => 
 export const refusalOf = (
   rules: AnyRules,
   state: RoomState,
-  { profile, tokenHash }: { readonly profile: Applicant; readonly tokenHash: TokenHash }
+  { account, profile, tokenHash }: Pick<Taker, "account" | "profile" | "tokenHash">
 ): "full" | "locked" | "started" | null => {
   if (state.lineup !== undefined) {
-    return !membersOf(state).includes(idOf(tokenHash)) || profile.bot ? "locked" : isOn(state.match!) ? "started" : null
+    return ![tokenHash, ...formerHashes(account)].some((hash) => isInLineup(state, hash)) || profile.bot
+      ? "locked"
+      : isOn(state.match!)
+      ? "started"
+      : null
   }
   if (!isWaitingRoom(rules, state)) return null
   return profile.bot ? "locked" : state.seats.length >= partyMax(rules, state.options) ? "full" : null

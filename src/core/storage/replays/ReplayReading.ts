@@ -6,8 +6,11 @@ import type { Piece, ReplayPlayer, StoredFrame } from "./ReplayRecorder.ts"
 
 /** The hashes that a client has proved. */
 export interface Credentials {
-  readonly account: string | null
+  /** The account, followed by its aliases. */
+  readonly accounts: ReadonlyArray<string>
   readonly passes: ReadonlyArray<string>
+  /** Set where guests have lasting accounts. A pass stays in the browser, so it must not open the replay of one who has signed out. */
+  readonly trustsAccounts: boolean
 }
 
 export interface Openness {
@@ -15,13 +18,16 @@ export interface Openness {
   readonly shareable: boolean
 }
 
-/** The seats that the client has played in, the one to prefer first. */
+/** The seats that the client has played in, the one to prefer first. Of two aliases in one match, only one counts. */
 export const ownSeats = (
   players: ReadonlyArray<ReplayPlayer>,
-  { account, passes }: Credentials
+  { accounts, passes, trustsAccounts }: Credentials
 ): ReadonlyArray<SeatId> => {
-  const byAccount = account === null ? [] : players.filter((one) => one.account === account)
-  const byPass = passes.flatMap((pass) => players.filter((one) => one.pass === pass))
+  const account = accounts.find((hash) => players.some((one) => one.account === hash))
+  const byAccount = players.filter((one) => one.account === account)
+  const byPass = passes.flatMap((pass) =>
+    players.filter((one) => one.pass === pass && !(trustsAccounts && one.account !== null))
+  )
   return [...new Set([...byAccount, ...byPass].map(({ seat }) => seat))]
 }
 

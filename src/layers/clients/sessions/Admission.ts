@@ -6,13 +6,14 @@
  */
 import { Deferred, Effect, Exit, FiberId, type Scope } from "effect"
 import { checkEveryMs, JoinQueue, type Place } from "../../../core/network/admission/JoinQueue.ts"
+import type { RoomId, SeatToken } from "../../../protocol/Ids.ts"
 import { queueNoticeEveryMs } from "../../../protocol/Limits.ts"
 import type { ClientMessage } from "../../../protocol/Session.ts"
 import { ServedClient } from "../../../services/clients/ServedClient.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
 import { repeatedly, supervised } from "../../../services/node/Supervisor.ts"
 import * as DeadlineTimer from "../../network/queues/DeadlineTimer.ts"
-import { type Join, playerOf } from "./ClientSeats.ts"
+import { type Join, playerOf, seatTokenIn } from "./ClientSeats.ts"
 import { type ClientSession, encode } from "./ClientSession.ts"
 import type { GateContext } from "./Gate.ts"
 
@@ -49,10 +50,13 @@ export const make = Effect.fnUntraced(function*({ pause, quotas }: GateContext, 
 
   const needsSeat = (session: ClientSession): boolean => session.isAboveLimit || quotas.isShortOfMemory()
 
+  const tokenOf = (session: ClientSession, room: RoomId, seat: NonNullable<Join["seat"]>): SeatToken =>
+    seatTokenIn(gameClient, room, playerOf(session, seat))
+
   /** The seat must not expire while this node keeps its player out. */
   const keepSeat = (session: ClientSession): void => {
     const join = applicants.get(session)?.join
-    if (join?.seat && claimsSeat(join)) gameClient.runners?.keepSeat(join.room, playerOf(session, join.seat).token)
+    if (join?.seat && claimsSeat(join)) gameClient.runners?.keepSeat(join.room, tokenOf(session, join.room, join.seat))
   }
 
   const turnAway = (session: ClientSession): void => {
@@ -112,13 +116,17 @@ export const make = Effect.fnUntraced(function*({ pause, quotas }: GateContext, 
   const mayHaveSeat = (session: ClientSession, applicant: Applicant): boolean => {
     const { join } = applicant
     if (join?.seat == null) return false
-    return gameClient.hasSeat(join.room, playerOf(session, join.seat).token) || mayGoAhead(session, applicant) ||
+    return gameClient.hasSeat(join.room, tokenOf(session, join.room, join.seat)) || mayGoAhead(session, applicant) ||
       (session.access !== null && !claimsSeat(join))
   }
 
   const prove = (session: ClientSession, { join }: Applicant): Effect.Effect<boolean, never, Scope.Scope> =>
     join?.seat == null ? Effect.succeed(false) : Effect.tap(
-      quotas.provesSeat(join.room, playerOf(session, join.seat).token),
+      // The first attempt loads the room, which then shows whether an alias has the seat.
+      Effect.map(
+        quotas.provesSeat(join.room, tokenOf(session, join.room, join.seat)),
+        (isTrue) => isTrue || gameClient.hasSeat(join.room, tokenOf(session, join.room, join.seat!))
+      ),
       (isTrue) => isTrue || !claimsSeat(join) || quotas.chargeFalseClaim(session.source)
     )
 

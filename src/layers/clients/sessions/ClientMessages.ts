@@ -35,7 +35,7 @@ import { queued } from "../../network/queues/HandleEach.ts"
 import { senderOf } from "../LocalActions.ts"
 import type { AddressQuotas } from "./AddressQuotas.ts"
 import * as ClientSeats from "./ClientSeats.ts"
-import { type ClientSession, encode, invalidMessagesMax, refuse } from "./ClientSession.ts"
+import { type ClientSession, encode, idsOf, invalidMessagesMax, refuse } from "./ClientSession.ts"
 import type { Gate } from "./Gate.ts"
 import type { GatewayMetrics } from "./GatewayMetrics.ts"
 import * as PageBots from "./PageBots.ts"
@@ -178,8 +178,7 @@ class ClientActions implements Watcher {
   }
 
   private isRemoved(room: RoomId): boolean {
-    const { access } = this.session
-    return access !== null && this.gameClient.isRemoved(room, tokenOfAccount(access.account))
+    return idsOf(this.session.access).some((id) => this.gameClient.isRemoved(room, tokenOfAccount({ id })))
   }
 
   private answer(result: Result): void {
@@ -294,7 +293,7 @@ export const make = Effect.fnUntraced(function*(
     session.views.announced(join, feeds.codec.hash)
     // Replays cannot be predicted: they may pause or change speed at any time.
     session.views.foresees = join.foresees === true && !isShowing(room)
-    session.hasSeat = () => seat !== null && gameClient.hasSeat(room, seat.token)
+    session.hasSeat = () => seat !== null && gameClient.hasSeat(room, ClientSeats.seatTokenIn(gameClient, room, seat))
     session.findSeat = seat === null ? undefined : gameClient.seatFinder(seat.token)
     session.isReturning = join.had !== undefined
     session.had = join.had ?? null

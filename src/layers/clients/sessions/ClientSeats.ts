@@ -6,11 +6,11 @@ import { Effect, Fiber } from "effect"
 import type { Player } from "../../../core/client/session/State.ts"
 import * as Boundary from "../../../core/host/sequencer/Boundary.ts"
 import { tokenOfAccount } from "../../../core/room/SeatTokens.ts"
-import type { SeatToken } from "../../../protocol/Ids.ts"
+import type { RoomId, SeatToken } from "../../../protocol/Ids.ts"
 import type { ClientMessage } from "../../../protocol/Session.ts"
 import { isUnlisted } from "../../../protocol/Unlisted.ts"
 import { SeatError } from "../../../services/clients/GameClient.ts"
-import { ServedClient } from "../../../services/clients/ServedClient.ts"
+import { type Served, ServedClient } from "../../../services/clients/ServedClient.ts"
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import { runner } from "../../../services/node/Supervisor.ts"
 import type { AddressQuotas } from "./AddressQuotas.ts"
@@ -40,9 +40,17 @@ export const playerOf = ({ access }: ClientSession, { profile, renewal, token }:
     // The client's own token tells its connection from the account's others.
     renewal: renewal ?? { next: token, earlier: [] },
     account: access.account,
+    aliases: access.aliases,
     clientToken: token
   }
 }
+
+/** The token that names the player's seat in this room, which may still be that of an alias. */
+export const seatTokenIn = (
+  { hasSeat }: Pick<Served, "hasSeat">,
+  room: RoomId,
+  { aliases, token }: Player
+): SeatToken => aliases?.map((id) => tokenOfAccount({ id })).find((one) => hasSeat(room, one)) ?? token
 
 /** Whether two clients have the same tokens, as after a tab was duplicated. The room's log cannot tell them apart. */
 const areTwins = (one: SeatJoin, other: SeatJoin): boolean =>

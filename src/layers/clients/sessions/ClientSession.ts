@@ -67,9 +67,15 @@ export interface Seating {
 /** What `Accounts` has granted a client. A null `room` gives access only to the room list and to finding rooms. */
 export interface Access {
   readonly account: Account
+  /** See `Verified`. */
+  readonly aliases?: ReadonlyArray<string> | undefined
   readonly name: string | null
   readonly room: RoomId | null
 }
+
+/** Every id by which a room may know the client's player. */
+export const idsOf = (access: Pick<Access, "account" | "aliases"> | null): ReadonlyArray<string> =>
+  access === null ? [] : [access.account.id, ...access.aliases ?? []]
 
 /** See `ClientActions`. */
 interface Actions extends Watcher {

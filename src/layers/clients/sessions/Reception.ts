@@ -9,7 +9,7 @@ import type { ClientMessage } from "../../../protocol/Session.ts"
 import { codeOfRoom, isUnlisted } from "../../../protocol/Unlisted.ts"
 import { Accounts } from "../../../services/clients/Accounts.ts"
 import { SeatError } from "../../../services/clients/GameClient.ts"
-import { Guests } from "../../../services/clients/Players.ts"
+import { Guests, Players } from "../../../services/clients/Players.ts"
 import { RoomFinder } from "../../../services/clients/RoomFinder.ts"
 import { ServedClient } from "../../../services/clients/ServedClient.ts"
 import { runner } from "../../../services/node/Supervisor.ts"
@@ -44,6 +44,7 @@ interface Visitor {
 export const make: GateMaker = Effect.fnUntraced(function*(context) {
   const accounts = yield* Accounts
   const guests = yield* Guests
+  const players = yield* Players
   const { runners } = yield* ServedClient
   const finder = Option.getOrNull(yield* Effect.serviceOption(RoomFinder))
   const signIns = accounts && (yield* SignIns.make(accounts, context))
@@ -81,7 +82,13 @@ export const make: GateMaker = Effect.fnUntraced(function*(context) {
   }
 
   const join = (session: ClientSession, message: Join, handle: Handle): Effect.Effect<void> | void => {
-    const enter = (): void => isAdmitted(session, message) ? handle(session, message) : undefined
+    const enter = (): void => {
+      if (!isAdmitted(session, message)) return
+      handle(session, message)
+      const { account, profile } = message.seat === null ? {} : playerOf(session, message.seat)
+      // If this fails, the player's next seat or result makes up for it.
+      if (players && account && profile) run(Effect.ignore(players.seated(account.id, profile.name)))
+    }
     const lookUp = message.seat &&
       context.quotas.lookUp(message.room, playerOf(session, message.seat).token, session.source)
     return lookUp === null ? enter() : Effect.scoped(Effect.map(lookUp, enter))

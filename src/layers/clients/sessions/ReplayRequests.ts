@@ -40,7 +40,15 @@ export const make = Effect.gen(function*() {
   const inTurn = Effect.unsafeMakeSemaphore(requestsAtOnce).withPermits(1)
   return ({ access }: ClientSession, query: ReplayQuery): Effect.Effect<ReplayAnswer> =>
     port === null ? Effect.succeed(unsupported) : inTurn(
-      port.operate({ _tag: "replays", request: { _tag: "player", query, account: access?.account.id ?? null } })
+      port.operate({
+        _tag: "replays",
+        request: {
+          _tag: "player",
+          query,
+          account: access?.account.id ?? null,
+          ...access?.aliases && { aliases: access.aliases }
+        }
+      })
     ).pipe(
       retry({ ...retries, while: ({ reason }) => reason === "unavailable" }),
       Effect.match({

@@ -16,7 +16,7 @@ import { type Served, ServedClient } from "../../../services/clients/ServedClien
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { repeatedly, runner, supervised, watched } from "../../../services/node/Supervisor.ts"
 import { DiskHealth } from "../../../services/storage/DiskHealth.ts"
-import { type ClientSession, encode } from "./ClientSession.ts"
+import { type ClientSession, encode, idsOf } from "./ClientSession.ts"
 import type { GatewayMetrics } from "./GatewayMetrics.ts"
 import { PageStore } from "./PageStore.ts"
 import * as ReplayRequests from "./ReplayRequests.ts"
@@ -31,10 +31,11 @@ const notAdmitted = new SeatError({ reason: "locked", explanation: "This room is
 /** Why the client must not get this view, or null. */
 const refusalOf = (gameClient: Served, { access, actions }: ClientSession, shown: ShownView): SeatError | null => {
   const banned = gameClient.banned(shown)
-  const hash = banned && (access === null ? actions?.senderHash : hashOfAccount(access.account.id))
-  if (hash != null && banned!.includes(hash)) return new SeatError({ reason: "removed" })
-  if (admits(gameClient.admitted(shown), access?.account.id)) return null
-  const isRemoved = access !== null && gameClient.isRemoved(shown.view.room, tokenOfAccount(access.account))
+  const ids = idsOf(access)
+  const hashes = banned && (access === null ? [actions?.senderHash] : ids.map(hashOfAccount))
+  if (hashes?.some((hash) => hash != null && banned!.includes(hash))) return new SeatError({ reason: "removed" })
+  if ([undefined, ...ids].some((id) => admits(gameClient.admitted(shown), id))) return null
+  const isRemoved = ids.some((id) => gameClient.isRemoved(shown.view.room, tokenOfAccount({ id })))
   return isRemoved ? new SeatError({ reason: "removed" }) : notAdmitted
 }
 

@@ -14,7 +14,7 @@ import type { Refusal } from "../../../protocol/Subscription.ts"
 import { codeOfRoom, isQuickRoom } from "../../../protocol/Unlisted.ts"
 import { SeatError } from "../../../services/clients/GameClient.ts"
 import { OwnRooms } from "../../../services/clients/OwnRooms.ts"
-import { notRemembered, Players } from "../../../services/clients/Players.ts"
+import { Guests, notRemembered, Players } from "../../../services/clients/Players.ts"
 import type { RoomFinderService } from "../../../services/clients/RoomFinder.ts"
 import type { RoomsError } from "../../../services/clients/RoomsError.ts"
 import { ServedClient } from "../../../services/clients/ServedClient.ts"
@@ -22,7 +22,7 @@ import type { PlacementError } from "../../../services/cluster/RoomPlacement.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { retry } from "../../network/queues/Retry.ts"
 import type { AddressQuotas } from "./AddressQuotas.ts"
-import { type ClientSession, encode } from "./ClientSession.ts"
+import { type Access, type ClientSession, encode, idsOf } from "./ClientSession.ts"
 import * as ReplayRequests from "./ReplayRequests.ts"
 
 type Find = Extract<ClientMessage, { readonly _tag: "find" }>
@@ -42,6 +42,7 @@ const noAccounts: Problem = {
   reason: "invalid",
   detail: "Listing a player's rooms needs accounts, but the server file has no onAuth."
 }
+const noGuests: Problem = { reason: "invalid", detail: "A guest's link needs a server file with guests: true." }
 const noQueue: Problem = { reason: "invalid", detail: "A party needs a game with a queue." }
 const tooManyReads: Problem = {
   reason: "busy",
@@ -79,32 +80,41 @@ export const make = Effect.fnUntraced(function*(finder: RoomFinderService, quota
   const gameClient = yield* ServedClient
   const askForReplay = yield* ReplayRequests.make
   const ownRooms = Option.getOrNull(yield* Effect.serviceOption(OwnRooms))
-  const players = game.remembers === undefined ? null : yield* Players
+  const players = yield* Players
+  const guests = yield* Guests
   const readers = new SourceBuckets(reads.perSecond, reads.burst)
 
   /** The account comes from the session, so a client cannot ask for another's data. */
   const remembered = Effect.fnUntraced(
     function*(
       { access, source }: ClientSession,
-      wanted: Extract<Find["wanted"], { readonly _tag: "leaderboard" | "player" }>
+      wanted: Extract<Find["wanted"], { readonly _tag: "guest-link" | "leaderboard" | "player" }>
     ): Effect.fn.Return<Result, Problem | RoomsError> {
-      if (access === null || players === null) return { reason: "invalid", detail: notRemembered }
+      const isLink = wanted._tag === "guest-link"
+      if (access === null || players === null || (isLink ? guests === null : game.remembers === undefined)) {
+        return isLink ? noGuests : { reason: "invalid", detail: notRemembered }
+      }
       if (!source.isHere && !readers.take(source.name, 1, yield* Clock.currentTimeMillis)) return tooManyReads
       const { id } = access.account
+      if (isLink) return yield* players.link(id, wanted.request)
       if (wanted._tag === "leaderboard") {
         const { after, around, board, limit } = wanted
-        return yield* players.leaderboard(board, { after, around: around ? id : undefined, limit }, id)
+        const page = yield* players.leaderboard(board, { after, around: around ? id : undefined, limit }, id)
+        return { ...page, entries: page.entries.map(({ account: _, ...entry }) => entry) }
       }
-      const data = yield* players.read(id)
+      const data = yield* players.readOwn(id)
       return data === null ? notRead : { ...data, isGuest: isGuest(access.account) }
     },
-    Effect.catchTag("RoomsError", ({ detail, reason }): Effect.Effect<Problem> =>
-      reason === "invalid"
-        ? Effect.succeed({ reason, detail })
-        : Effect.as(
-          Effect.annotateLogs(Effect.logWarning("reading players' data failed"), { reason: detail }),
-          notRead
-        ))
+    Effect.catchTag(
+      "RoomsError",
+      ({ detail, reason }): Effect.Effect<Problem> =>
+        reason === "invalid" || reason === "refused"
+          ? Effect.succeed({ reason, detail })
+          : Effect.as(
+            Effect.annotateLogs(Effect.logWarning("reading players' data failed"), { reason: detail }),
+            notRead
+          )
+    )
   )
 
   /** A guess is paid for in advance, because a client need not wait for its answer. */
@@ -127,27 +137,20 @@ export const make = Effect.fnUntraced(function*(finder: RoomFinderService, quota
   const unlessBarred = <A>(finding: Effect.Effect<A, Problem>): Effect.Effect<A, Problem> =>
     Effect.raceFirst(finding, Effect.flip(Effect.map(gameClient.barred(mainRoom), problemOf)))
 
+  /** The account takes over an alias's seat when it enters the room. */
+  const roomsOf = (access: Access, after?: OwnRoomCursor): Effect.Effect<ReadonlyArray<OwnRoom>, Problem> =>
+    ownRooms === null ? Effect.fail(noList) : Effect.mapBoth(
+      Effect.forEach(idsOf(access), (id) => ownRooms.of(id, after), { concurrency: 4 }),
+      { onSuccess: (lists) => lists.length === 1 ? lists[0]! : firstPageOf(lists), onFailure: problemOf }
+    )
+
   const own = ({ access }: ClientSession, after: OwnRoomCursor | undefined): Effect.Effect<Result, Problem> =>
-    access === null
-      ? Effect.fail(noAccounts)
-      : ownRooms === null
-      ? Effect.fail(noList)
-      : Effect.mapBoth(
-        // The account takes over its guest's seat when it enters the room.
-        Effect.forEach(
-          [access.account.id, ...access.account.guest === undefined ? [] : [access.account.guest]],
-          (id) => ownRooms.of(id, after)
-        ),
-        { onSuccess: (lists) => lists.length === 1 ? lists[0]! : firstPageOf(lists), onFailure: problemOf }
-      )
+    access === null ? Effect.fail(noAccounts) : roomsOf(access, after)
 
   const liveMatch = ({ access }: ClientSession, except: RoomId | null): Effect.Effect<RoomId | null, Problem> =>
     access === null || ownRooms === null || isCorrespondence(game)
       ? Effect.succeed(null)
-      : Effect.mapBoth(ownRooms.of(access.account.id), {
-        onSuccess: (rooms) => rooms.find((one) => one.room !== except && isLive(one))?.room ?? null,
-        onFailure: problemOf
-      })
+      : Effect.map(roomsOf(access), (rooms) => rooms.find((one) => one.room !== except && isLive(one))?.room ?? null)
 
   const better = (session: ClientSession, room: RoomId, avoided: ReadonlyArray<RoomId>): Effect.Effect<Result> => {
     const seat = () => session.room === room ? session.seating?.seat ?? null : null
@@ -157,7 +160,9 @@ export const make = Effect.fnUntraced(function*(finder: RoomFinderService, quota
   const roomFor = (session: ClientSession, wanted: Find["wanted"]): Effect.Effect<Result, Problem> => {
     if (wanted._tag === "replay") return Effect.map(askForReplay(session, wanted.query), (replay) => ({ replay }))
     if (wanted._tag === "own") return own(session, wanted.after)
-    if (wanted._tag === "player" || wanted._tag === "leaderboard") return remembered(session, wanted)
+    if (wanted._tag === "player" || wanted._tag === "leaderboard" || wanted._tag === "guest-link") {
+      return remembered(session, wanted)
+    }
     if (wanted._tag === "existing") {
       const { room, waits } = wanted
       const mayWait = isQuickRoom(room) || (game.queue !== undefined && session.room === room)

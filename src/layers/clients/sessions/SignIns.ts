@@ -12,7 +12,7 @@ import { supervised } from "../../../services/node/Supervisor.ts"
 import * as HookErrors from "../../host/backend/HookErrors.ts"
 import * as Identification from "../../host/players/Identification.ts"
 import { Obstacle } from "../../host/players/Identification.ts"
-import { type ClientSession, encode } from "./ClientSession.ts"
+import { type ClientSession, encode, idsOf } from "./ClientSession.ts"
 import type { GateContext } from "./Gate.ts"
 
 type SignIn = Extract<ClientMessage, { readonly _tag: "sign-in" }>
@@ -63,7 +63,7 @@ export const make = Effect.fnUntraced(
         yield* report("onAuth", found, [message.token ?? ""])
         return yield* new Obstacle({ detail: found === lacksData ? found : wrongResult })
       }
-      const { account, expiresAtMs, name } = found
+      const { account, aliases, expiresAtMs, name } = found
       const holder: Holder = session.source
       if (!deadlines.has(session)) return
       const leftMs = (expiresAtMs ?? Infinity) - now()
@@ -71,13 +71,13 @@ export const make = Effect.fnUntraced(
         const why = `by this server's clock, expiresAt was ${Math.round(-leftMs / 1_000)} s ago`
         return yield* withGrounds(refused(expired), { why, isTemporary: true })
       }
-      if (account.id !== (holder.account ?? account.id)) {
+      if (!idsOf(found).includes(holder.account ?? account.id)) {
         return yield* refused("The new token is for another account. Connect again to change accounts.")
       }
       if (!quotas.identify(holder, account.id)) return yield* new Obstacle({ detail: tooManyConnections })
       // The client's `join` follows. Until then, it must not watch a room that this token was not checked for.
       if (session.room !== null && session.room !== message.room) expel(session)
-      session.access = { account, name, room: message.room }
+      session.access = { account, aliases, name, room: message.room }
       deadlines.set(session, expiresAtMs ?? Infinity)
       session.send(encode({ _tag: "signed-in", renewInMs: expiresAtMs === null ? null : renewInMs(leftMs) }))
       admit(session)

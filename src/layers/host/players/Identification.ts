@@ -31,7 +31,7 @@ const obstacleOf = ({ detail, reason }: RoomsError): Obstacle =>
       : new Obstacle({ detail: "The server cannot reach its players' data now. Try again.", problem: detail })
     : new Obstacle({
       detail: "This version of the game cannot read your saved data. It has been kept.",
-      problem: `Check Saved, savedMigrations, mergeSaved and leaderboards. ${detail}`
+      problem: `Check Saved and savedMigrations. ${detail}`
     })
 
 /** A client without the field `guest` sends its secret as such a token. */
@@ -54,8 +54,10 @@ export const make = Effect.fnUntraced(function*({ authenticate }: AccountsServic
     if (guests !== null && !isVisitor && isGuest(found.account)) {
       return "onAuth has returned an id that begins with guest:, which the server file's guests reserve."
     }
-    const remembered = yield* players.signedIn(found.account.id, isVisitor ? null : secret, room !== null)
-    return { ...found, account: { ...found.account, ...remembered } }
+    const arrival = { secret: isVisitor ? null : secret, name: found.name, entersRoom: room !== null }
+    const { aliases, record } = yield* players.signedIn(found.account.id, arrival)
+    const hasGuests = guests !== null || aliases.length > 0
+    return { ...found, account: { ...found.account, ...record && { record } }, ...hasGuests && { aliases } }
   })
 
   return (credentials: Credentials, source: Source): Effect.Effect<Verified | string, AuthError | Obstacle> =>

@@ -7,6 +7,7 @@ import type { PageRequest, RestoredPage } from "../../../protocol/StorageCalls.t
 import { RoomsError } from "../../../services/clients/RoomsError.ts"
 import type { ClusterStorageError, PlayerReader } from "../../../services/cluster/ClusterStorage.ts"
 import { valuesMax } from "../../../services/storage/PlayerDatabase.ts"
+import type { NoteKind } from "../../storage/players/PlayerNotes.ts"
 import { type Change, columns, type PlayerRow, type PlayerTables } from "../../storage/players/PlayerTables.ts"
 import { keyLength, type Keys, keysLineOf, keysPerLine, lineIn, playerLineOf } from "./PlayerLines.ts"
 import { changeOf, noRules, problemOf, progressOf, running } from "./PlayerRows.ts"
@@ -59,10 +60,15 @@ const refusedKeys: Scan = ({ hasRefusedKeys, read }, cluster, [player, key]) =>
     }
   )
 
-const playerRows: Scan = ({ read }, cluster, [digest]) =>
+const fixedName = sql`, (SELECT value FROM hostless_notes AS note
+  WHERE note.cluster = own.cluster AND kind = 'name' AND note.player = own.player) AS "fixedName"`
+
+const playerRows: Scan = ({ hasNotes, read }, cluster, [digest]) =>
   Effect.map(
     read(sql`
-      SELECT ${columns} FROM hostless_players WHERE cluster = ${cluster} AND digest > ${digest}
+      SELECT ${columns} ${
+        hasNotes ? fixedName : sql``
+      } FROM hostless_players AS own WHERE cluster = ${cluster} AND digest > ${digest}
       ORDER BY digest LIMIT ${playersPerPage}`),
     (found) => {
       const rows = found as unknown as ReadonlyArray<PlayerRow>
@@ -137,13 +143,11 @@ const refuseOtherCluster = Effect.fnUntraced(
   }
 )
 
-const unknownBoards = "?"
-
 /** Data that these rules cannot read is restored as it is, and gets its entries once they can. */
 const changeFor = ({ remembers: rules = noRules }: AnyGame, row: PlayerRow): Change =>
   problemOf(rules, row) === null
     ? changeOf(rules, row, progressOf(row))
-    : { row: { ...row, boards: unknownBoards }, scores: [] }
+    : { row }
 
 /** Adds the players whose accounts have nothing saved here. A call that was interrupted can be repeated. */
 export const restore = Effect.fnUntraced(function*(
@@ -170,8 +174,14 @@ export const restore = Effect.fnUntraced(function*(
         groups.push(tables.forgettingKeys(row.player))
       } else {
         const change = yield* running("invalid", unreadable, () => changeFor(game, row))
-        groups.push(tables.replacing(change))
-        if (change.row.boards === unknownBoards) others.push({ id: row.account, result: "closed" })
+        const isUnreadable = change.entries === undefined
+        const noting = (kind: NoteKind, value: string) => tables.notes.setting(kind, row.player, value, sql`true`)
+        groups.push([
+          ...tables.replacing(change),
+          ...row.fixedName === undefined ? [] : [noting("name", row.fixedName)],
+          ...isUnreadable ? [noting("skipped", "")] : []
+        ])
+        if (isUnreadable) others.push({ id: row.account, result: "closed" })
         else restored++
       }
     }

@@ -25,7 +25,9 @@ const PlayerLine = Schema.Struct({
   successor: Schema.NullOr(PlayerId),
   guest: Schema.NullOr(text),
   unusedSinceMs: Schema.NullOr(Schema.JsonNumber),
-  revision: text
+  revision: text,
+  /** The name that the backend has set. */
+  fixedName: optional(text)
 })
 
 /** Keys that were applied, or else refused for this reason. */
@@ -37,7 +39,8 @@ const KeysLine = Schema.Struct({
 })
 export type Keys = Omit<typeof KeysLine.Type, "hostlessKeys">
 
-export const playerLineOf = (row: PlayerRow): string => JSON.stringify({ hostlessPlayer: 1, ...row })
+export const playerLineOf = ({ fixedName, ...row }: PlayerRow & { readonly fixedName?: string | null }): string =>
+  JSON.stringify({ hostlessPlayer: 1, ...row, fixedName: fixedName ?? undefined })
 export const keysLineOf = (keys: Keys): string => JSON.stringify({ hostlessKeys: 1, ...keys })
 
 /** @throws if the line is neither. */

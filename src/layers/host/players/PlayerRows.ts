@@ -1,7 +1,8 @@
 /** Converts between a player's row and its meaning under the game's rules. The functions throw if a rule fails. */
-import { Effect } from "effect"
+import { Effect, Encoding } from "effect"
 import { describe } from "../../../core/data/text/Thrown.ts"
 import { attempt, Failed } from "../../../core/host/faults/TimeLimit.ts"
+import { scoringOf } from "../../../core/host/players/Ranking.ts"
 import { boardsOf, hasProgress, type Progress, scoresOf } from "../../../core/host/players/Settling.ts"
 import type { PlayerRules } from "../../../core/room/Rules.ts"
 import { ratingOf, savedOf } from "../../../core/room/SavedData.ts"
@@ -9,6 +10,8 @@ import { fromJson, toJson } from "../../../protocol/PlainData.ts"
 import type { PlayerData } from "../../../services/backend/PlayersClient.ts"
 import { RoomsError } from "../../../services/clients/RoomsError.ts"
 import type { Change, PlayerRow } from "../../storage/players/PlayerTables.ts"
+
+export const randomId = (): string => Encoding.encodeHex(crypto.getRandomValues(new Uint8Array(16)))
 
 /** The rules of a game that only has guests. */
 export const noRules: PlayerRules = {
@@ -40,7 +43,7 @@ export const dataOf = (rules: PlayerRules, row: PlayerRow): PlayerData => {
   return { saved: rules.Saved === undefined ? null : savedOf(rules, saved), rating: ratingOf(skill) }
 }
 
-/** The row with this progress, and its entries. A guest who has signed in has none. */
+/** The row with this progress, and its entries. An alias has none. */
 export const changeOf = (rules: PlayerRules, row: PlayerRow, progress: Progress, key?: string): Change => {
   const { saved, skill } = progress
   return {
@@ -53,7 +56,7 @@ export const changeOf = (rules: PlayerRules, row: PlayerRow, progress: Progress,
       boards: boardsOf(rules).join(),
       unusedSinceMs: hasProgress(progress) ? null : row.unusedSinceMs
     },
-    scores: row.successor === null ? [...scoresOf(rules, progress)] : [],
+    entries: { scores: row.successor === null ? [...scoresOf(rules, progress)] : [], scoring: scoringOf(rules) },
     key
   }
 }

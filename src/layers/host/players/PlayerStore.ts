@@ -1,95 +1,99 @@
 /** `Players` on the players' tables. Every change reads rows, applies a pure function, and starts again if a row has changed. */
-import { Clock, Effect, Either, Encoding } from "effect"
+import { Effect, Either } from "effect"
 import { reasonOf } from "../../../core/data/Refusal.ts"
 import * as Settling from "../../../core/host/players/Settling.ts"
-import { siteOf, type Source } from "../../../core/network/admission/Source.ts"
-import { SourceBuckets } from "../../../core/network/admission/SourceBuckets.ts"
 import { storedReason } from "../../../core/room/Actions.ts"
 import { pendingIn } from "../../../core/room/Outbox.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import type { PlayerRules } from "../../../core/room/Rules.ts"
 import { sizeProblemOf } from "../../../core/room/SavedData.ts"
 import type { AnyGame } from "../../../games/Game.ts"
-import type { SeatId } from "../../../protocol/Ids.ts"
+import { nameOf, type SeatId } from "../../../protocol/Ids.ts"
 import type { MatchResult } from "../../../protocol/Outbox.ts"
 import { leaderboardPageMax, type PlayerRecord, type Stakes } from "../../../protocol/Players.ts"
 import type { PageRequest } from "../../../protocol/StorageCalls.ts"
-import type { LeaderboardOptions } from "../../../services/backend/PlayersClient.ts"
-import type { GuestOptions, PlayersService } from "../../../services/clients/Players.ts"
+import type {
+  BackendLeaderboard,
+  LeaderboardOptions,
+  PlayerData,
+  PlayerList,
+  PlayerListOptions
+} from "../../../services/backend/PlayersClient.ts"
+import type { Arrival, GuestOptions, PlayersService, Remembered } from "../../../services/clients/Players.ts"
 import { RoomsError } from "../../../services/clients/RoomsError.ts"
-import type { ClusterStorageError } from "../../../services/cluster/ClusterStorage.ts"
 import { Board, cursorIn } from "../../storage/players/Leaderboards.ts"
-import {
-  type Change,
-  hashOf,
-  type KeyOutcome,
-  type PlayerRow,
-  type PlayerTables
-} from "../../storage/players/PlayerTables.ts"
+import type { PlayerRow, PlayerTables } from "../../storage/players/PlayerTables.ts"
+import { RankingTables } from "../../storage/players/RankingTables.ts"
+import { GuestStore } from "./GuestStore.ts"
+import { type Attempt, conflict, noName, People, playersOf, storable, untilStored } from "./People.ts"
 import * as PlayerBackup from "./PlayerBackup.ts"
-import { changeOf, dataOf, noRules, progressOf, running } from "./PlayerRows.ts"
+import { changeOf, dataOf, noRules, progressOf, randomId, running } from "./PlayerRows.ts"
+import { isRebuilding } from "./Ranker.ts"
 
-type Attempt<A> = Effect.Effect<A, ClusterStorageError | RoomsError>
-
-/** Each conflict means that another write has succeeded, so this many occur only under a flood of them. */
-const attemptsMax = 64
-const guestsPerRead = 8
-
-const conflict = Symbol("conflict")
-
-const randomId = (): string => Encoding.encodeHex(crypto.getRandomValues(new Uint8Array(16)))
+const playersPerListMax = 250
 
 const invalid = (field: string, detail: string): RoomsError => new RoomsError({ reason: "invalid", field, detail })
 
 const refused = (detail: string): RoomsError => new RoomsError({ reason: "refused", detail })
 
-/** PostgreSQL's text cannot hold a null character. */
-const storable = (text: string): string => text.replaceAll("\0", "\ufffd")
-
-const untilStored = Effect.fnUntraced(function*<A>(attempt: () => Attempt<A | typeof conflict>) {
-  for (let left = attemptsMax; left > 0; left--) {
-    const result = yield* attempt()
-    if (result !== conflict) return result
-  }
-  return yield* new RoomsError({ reason: "unavailable", detail: "Too many calls are changing this player at once." })
-})
+const checkLimit = (limit: number, max: number): Effect.Effect<void, RoomsError> =>
+  Number.isInteger(limit) && limit >= 1 && limit <= max
+    ? Effect.void
+    : invalid("limit", `limit must be an integer from 1 to ${max}.`)
 
 class Store {
-  private readonly newGuests: SourceBuckets
+  private readonly tables: PlayerTables
+  private readonly rules: PlayerRules
 
-  constructor(private readonly tables: PlayerTables, private readonly game: AnyGame, guests: GuestOptions | null) {
-    const { perHour = 100 } = guests ?? {}
-    this.newGuests = new SourceBuckets(perHour / 3_600, perHour)
+  constructor(private readonly people: People, private readonly guests: GuestStore, private readonly game: AnyGame) {
+    this.tables = people.tables
+    this.rules = people.rules
   }
 
-  private get rules(): PlayerRules {
-    return this.game.remembers ?? noRules
-  }
-
-  guestOf(secret: string, source: Source): Attempt<string> {
+  signedIn(account: string, { entersRoom, name, secret }: Arrival): Attempt<Remembered> {
     return Effect.gen(this, function*() {
-      const { id, row } = yield* this.guestWith(secret)
-      if (row !== undefined) return id
-      const nowMs = yield* Clock.currentTimeMillis
-      if (!source.isHere && !this.newGuests.take(siteOf(source).name, 1, nowMs)) {
-        const detail = "Too many new guests have come from your network. Try again later."
-        return yield* new RoomsError({ reason: "limit", detail })
+      if (secret !== null) yield* this.guests.signIn(account, secret)
+      // Without a lobby, entering a room is playing.
+      const own = yield* this.present(account, entersRoom && this.game.match === undefined)
+      const { person: { aliases, row } } = yield* this.people.mergeRest(own)
+      yield* this.dataOf(row)
+      // A name is not worth keeping a player out for.
+      if (name !== null && storable(name) !== row.name) yield* Effect.ignore(this.seated(account, name))
+      return {
+        ...this.game.remembers && { record: { player: row.player, ...progressOf(row) } },
+        aliases: aliases.map((alias) => alias.account)
       }
-      return yield* Effect.as(this.add(id, Math.round(nowMs)), id)
     })
   }
 
-  signedIn(account: string, secret: string | null, entersRoom: boolean): ReturnType<typeof this.remembered> {
-    // Without a lobby, entering a room is playing.
-    const plays = entersRoom && this.game.match === undefined
-    return Effect.zipRight(
-      secret === null ? Effect.void : this.adoptGuests(account, secret),
-      this.remembered(account, plays)
+  seated(account: string, given: string): Attempt<void> {
+    return untilStored(() =>
+      Effect.gen(this, function*() {
+        const row = yield* this.people.rowOf(account)
+        if (row === undefined) return
+        const name = given === noName ? row.name : storable(given)
+        if (name === row.name && row.unusedSinceMs === null) return
+        return (yield* this.people.commit([{ row: { ...row, name, unusedSinceMs: null } }])) ? undefined : conflict
+      })
     )
   }
 
+  /** An alias has its player's progress, but its own id, under which its seat is settled. */
   recordOf(account: string): Attempt<PlayerRecord | null> {
-    return Effect.map(this.remembered(account, true), ({ record }) => record ?? null)
+    return Effect.gen(this, function*() {
+      const row = yield* this.present(account, true)
+      const owner = (yield* this.people.ownerOf(row)) ?? row
+      yield* this.dataOf(owner)
+      return this.game.remembers === undefined ? null : { player: row.player, ...progressOf(owner) }
+    })
+  }
+
+  idsOf(account: string): Attempt<ReadonlyArray<string>> {
+    return Effect.gen(this, function*() {
+      const person = yield* this.people.personOf(yield* this.people.rowOf(account))
+      const others = person === undefined || person.aliases.length === 0 ? [] : [person.row, ...person.aliases]
+      return [...new Set([account, ...others.map((row) => row.account)])]
+    })
   }
 
   load(room: RoomState) {
@@ -119,8 +123,63 @@ class Store {
     })
   }
 
-  read(account: string) {
-    return Effect.flatMap(this.rowOf(account), (row) => row === undefined ? Effect.succeed(null) : this.dataOf(row))
+  /** A guest's data that waits to be merged stays readable. */
+  read(account: string): Attempt<PlayerData | null> {
+    return Effect.gen(this, function*() {
+      const row = yield* this.people.rowOf(account)
+      if (row?.successor == null) return row === undefined ? null : yield* this.dataOf(row)
+      const person = yield* this.people.personOf(row)
+      if (person === undefined) return null
+      const isUnmerged = (yield* this.people.unmergedOf(person)).some(({ player }) => player === row.player)
+      return yield* this.dataOf(isUnmerged ? row : person.row)
+    })
+  }
+
+  readOwn(account: string): Attempt<PlayerData | null> {
+    return Effect.flatMap(
+      this.people.rowOf(account),
+      (row) => row === undefined ? Effect.succeed(null) : this.dataOf(row)
+    )
+  }
+
+  list({ after = null, limit = 100 }: PlayerListOptions): Attempt<PlayerList> {
+    return Effect.gen(this, function*() {
+      yield* checkLimit(limit, playersPerListMax)
+      if (after !== null && !/^[0-9a-f]{32}$/.test(after)) {
+        return yield* invalid("after", "after must be the next of a page.")
+      }
+      const rows = yield* this.tables.page(after ?? "", limit)
+      const players = yield* Effect.forEach(
+        rows.filter(({ successor }) => successor === null),
+        (row) =>
+          Effect.map(Effect.either(this.dataOf(row)), (data) => ({
+            account: row.account,
+            name: row.shownName,
+            ...Either.isRight(data) ? data.right : { problem: data.left.detail }
+          }))
+      )
+      return { players, next: rows.length < limit ? null : rows.at(-1)!.digest }
+    })
+  }
+
+  setName(account: string, given: string | null): Attempt<void> {
+    const name = typeof given === "string" ? storable(nameOf(given, 24)) : given
+    if (name !== null && (typeof name !== "string" || name === "")) {
+      return invalid("name", "name must be a text with a visible character, or null to clear it.")
+    }
+    return untilStored(() =>
+      Effect.gen(this, function*() {
+        const row = yield* this.people.ownerOf(yield* this.people.rowOf(account))
+        if (row === undefined) {
+          return yield* new RoomsError({ reason: "not-found", field: "account", detail: "There is no such player." })
+        }
+        const isStored = yield* this.people.commit(
+          [{ row: { ...row, unusedSinceMs: null } }],
+          (hasWon) => [this.tables.notes.setting("name", row.player, name, hasWon)]
+        )
+        return isStored ? undefined : conflict
+      })
+    )
   }
 
   update(account: string, change: (saved: unknown) => unknown, key?: string) {
@@ -131,12 +190,11 @@ class Store {
         if (rules.Saved === undefined) {
           return yield* new RoomsError({ reason: "unsupported", detail: "This game defines no Saved." })
         }
-        const first = (yield* this.rowOf(account)) ?? (yield* this.add(account, null))
-        const chain = yield* this.chainFrom(first)
-        const row = chain.at(-1)
-        if (row === undefined) return conflict
+        const person = yield* this.people.personOf(yield* this.people.rowOrNew(account))
+        if (person === undefined) return conflict
+        const { row } = person
         const data = yield* this.dataOf(row)
-        const earlier = ownKey === undefined ? null : yield* this.outcomeOf(chain, ownKey)
+        const earlier = ownKey === undefined ? null : yield* this.tables.outcomeOf(playersOf(person), ownKey)
         if (earlier !== null) return earlier.refusal === null ? data : yield* refused(earlier.refusal)
         const outcome = { refusal: null as string | null }
         const next = yield* running("failed", "The saved data was not changed", () => {
@@ -149,20 +207,22 @@ class Store {
         }).pipe(Effect.either)
         if (outcome.refusal !== null) return yield* this.refuse(row, outcome.refusal, ownKey)
         const wanted = yield* next
-        return (yield* this.commit(wanted)) ? yield* this.dataOf(wanted.row) : conflict
+        return (yield* this.people.commit([wanted])) ? yield* this.dataOf(wanted.row) : conflict
       })
     )
   }
 
-  leaderboard(name: string, { after = null, around, limit = 10 }: LeaderboardOptions, reader = around) {
+  leaderboard(
+    name: string,
+    { after = null, around, limit = 10 }: LeaderboardOptions,
+    reader = around
+  ): Attempt<BackendLeaderboard> {
     return Effect.gen(this, function*() {
       const boards = Settling.boardsOf(this.rules)
       if (!boards.includes(name)) {
         return yield* invalid("name", `The game has no such leaderboard. It has ${boards.join(", ") || "none"}.`)
       }
-      if (!Number.isInteger(limit) || limit < 1 || limit > leaderboardPageMax) {
-        return yield* invalid("limit", `limit must be an integer from 1 to ${leaderboardPageMax}.`)
-      }
+      yield* checkLimit(limit, leaderboardPageMax)
       const cursor = after === null ? null : cursorIn(after)
       if (after !== null && (cursor === null || around !== undefined)) {
         return yield* invalid(
@@ -171,108 +231,47 @@ class Store {
         )
       }
       const board = new Board(this.tables, name)
-      const player = reader === undefined ? undefined : (yield* this.rowOf(reader))?.player
-      if (around === undefined) return yield* board.page(cursor, limit, player ?? null)
-      return player === undefined ? { entries: [], next: null } : yield* board.around(player, limit)
+      const row = reader === undefined ? undefined : yield* this.people.ownerOf(yield* this.people.rowOf(reader))
+      // Asked first, so that a page from before the pass has ended never counts as final.
+      const state = (yield* isRebuilding(this.tables, this.rules)) && { isRebuilding: true as const }
+      if (around === undefined) return { ...yield* board.page(cursor, limit, row?.player ?? null), ...state }
+      return { ...row === undefined ? { entries: [], next: null } : yield* board.around(row.player, limit), ...state }
     })
   }
 
+  /** The key goes to the row that has played, so each of two aliases in one match counts once, whenever they are merged. */
   private settleSeat(result: MatchResult, stakes: Stakes, player: string, seat: SeatId) {
     return Effect.gen(this, function*() {
-      const chain = yield* this.chainFrom(yield* this.tables.byPlayer(player))
-      const row = chain.at(-1)
+      const played = yield* this.tables.byPlayer(player)
+      const row = yield* this.people.ownerOf(played)
+      if (played === undefined || row === undefined) return
       const key = `match ${stakes.key}`
-      if (row === undefined || (yield* this.outcomeOf(chain, key)) !== null) return
+      // 0.7.0 has recorded a guest's key with the account.
+      const holders = stakes.players.some((one) => one.player === row.player) ? [player] : [player, row.player]
+      if ((yield* this.tables.outcomeOf(holders, key)) !== null) return
       const { rules } = this
-      const { name } = result.players.find((one) => one.seat === seat)!
+      // The player may have been renamed since the match began.
+      const name = row.name === noName ? result.players.find((one) => one.seat === seat)!.name : row.name
       const change = yield* running("failed", `The rules have failed for seat ${seat}`, () => {
         const progress = Settling.settled(rules, progressOf(row), { result, stakes }, seat)
-        return changeOf(rules, { ...row, name, unusedSinceMs: null }, progress, key)
+        return changeOf(rules, { ...row, name, unusedSinceMs: null }, progress)
       })
-      return (yield* this.commit(change)) ? undefined : conflict
+      const isStored = yield* this.people.commit(played === row ? [{ ...change, key }] : [change, { row: played, key }])
+      return isStored ? undefined : conflict
     })
   }
 
-  /** Brings the row up to date: a guest who `plays` is kept for good, and a new leaderboard gets the player's entry. */
-  private remembered(account: string, plays: boolean) {
+  /** The account's own row, which is created if necessary. A guest who `plays` is kept for good. */
+  private present(account: string, plays: boolean): Attempt<PlayerRow> {
     return untilStored(() =>
       Effect.gen(this, function*() {
-        const { rules } = this
-        const row = (yield* this.rowOf(account)) ?? (yield* this.add(account, null))
+        const row = yield* this.people.rowOrNew(account)
         if (row === undefined) return conflict
-        yield* this.dataOf(row)
-        const progress = progressOf(row)
-        const lacksEntries = Settling.hasProgress(progress) && row.boards !== Settling.boardsOf(rules).join()
-        if (lacksEntries || (plays && row.unusedSinceMs !== null)) {
-          const change = yield* running(
-            "failed",
-            "The player's leaderboards were not updated",
-            () => changeOf(rules, { ...row, unusedSinceMs: null }, progress)
-          )
-          if (!(yield* this.commit(change))) return conflict
-        }
-        return {
-          ...this.game.remembers && { record: { player: row.player, ...progress } },
-          ...row.guest !== null && { guest: row.guest }
-        }
+        if (!plays || row.unusedSinceMs === null) return row
+        const used = { ...row, unusedSinceMs: null }
+        return (yield* this.people.commit([{ row: used }])) ? used : conflict
       })
     )
-  }
-
-  /**
-   * A secret stands for a series of guests. Once one has signed in, the next takes over, so the browser of a player who has signed
-   * out cannot play for their account. An id is a hash of the secret, which is stored nowhere.
-   */
-  private guestWith(secret: string) {
-    return Effect.gen(this, function*() {
-      const earlier: Array<PlayerRow> = []
-      for (let first = 0;; first += guestsPerRead) {
-        const ids = Array.from({ length: guestsPerRead }, (_, at) => `guest:${hashOf(`guest ${first + at} ${secret}`)}`)
-        const rows = yield* this.tables.byAccounts(ids)
-        earlier.push(...rows.flatMap((row) => row?.successor == null ? [] : row))
-        const live = rows.findIndex((row) => row?.successor === null)
-        const at = live < 0 ? rows.indexOf(undefined) : live
-        if (at >= 0) return { id: ids[at]!, row: rows[at], earlier }
-      }
-    })
-  }
-
-  /** The last guest is tried again, because a backup may have caught only one of the two rows. */
-  private adoptGuests(account: string, secret: string): Attempt<void> {
-    return untilStored(() =>
-      Effect.gen(this, function*() {
-        const { earlier, row: live } = yield* this.guestWith(secret)
-        const guest = live ?? earlier.at(-1)
-        if (guest === undefined) return
-        const own = (yield* this.rowOf(account)) ?? (yield* this.add(account, null))
-        if (own === undefined) return conflict
-        if ((guest.successor ?? own.player) !== own.player) return
-        const key = `guest ${guest.player}`
-        const isMerged = (yield* this.outcomeOf([own], key)) !== null
-        if (isMerged && guest.successor !== null) return
-        const { rules } = this
-        const changes = yield* running("failed", "The guest's data was not merged", () => {
-          const progress = isMerged ? progressOf(own) : Settling.merged(rules, progressOf(own), progressOf(guest))
-          const name = Settling.hasProgress(progressOf(own)) ? own.name : guest.name
-          return [
-            changeOf(rules, { ...own, name, guest: guest.account }, progress, key),
-            changeOf(rules, { ...guest, successor: own.player }, progressOf(guest))
-          ] as const
-        })
-        return (yield* this.commit(...changes)) ? undefined : conflict
-      })
-    )
-  }
-
-  /** The row, and its successor if it has one. Empty if the last of them has been erased. */
-  private chainFrom(row: PlayerRow | undefined): Attempt<ReadonlyArray<PlayerRow>> {
-    return row?.successor == null
-      ? Effect.succeed(row === undefined ? [] : [row])
-      : Effect.map(this.tables.byPlayer(row.successor), (next) => next === undefined ? [] : [row, next])
-  }
-
-  private outcomeOf(rows: ReadonlyArray<PlayerRow>, key: string): Attempt<KeyOutcome | null> {
-    return this.tables.outcomeOf(rows.map(({ player }) => player), key)
   }
 
   /** With a key, the refusal counts only once it is stored, and in the form in which a repeat will find it. */
@@ -288,56 +287,42 @@ class Store {
   private dataOf(row: PlayerRow) {
     return running("unreadable", "A player's saved data cannot be read", () => dataOf(this.rules, row))
   }
-
-  private rowOf(account: string): Attempt<PlayerRow | undefined> {
-    return Effect.map(this.tables.byAccounts([account]), ([row]) => row)
-  }
-
-  private add(account: string, unusedSinceMs: number | null): Attempt<PlayerRow | undefined> {
-    return this.tables.add({
-      player: randomId(),
-      digest: hashOf(account),
-      account: storable(account),
-      name: "Player",
-      saved: null,
-      format: 0,
-      mu: null,
-      sigma: null,
-      boards: "",
-      successor: null,
-      guest: null,
-      unusedSinceMs,
-      revision: randomId()
-    })
-  }
-
-  private commit(...changes: readonly [Change, ...Array<Change>]): Attempt<boolean> {
-    return this.tables.commit(changes, randomId())
-  }
 }
 
-export const make = (tables: PlayerTables, game: AnyGame, guests: GuestOptions | null): PlayersService => {
-  const store = new Store(tables, game, guests)
+export const make = (tables: PlayerTables, game: AnyGame, options: GuestOptions | null): PlayersService => {
+  const people = new People(tables, game.remembers ?? noRules)
+  const guests = new GuestStore(people, options)
+  const store = new Store(people, guests, game)
   const served =
-    <Given extends ReadonlyArray<unknown>, A>(method: (...given: Given) => Attempt<A>) => (...given: Given) =>
+    <Given extends ReadonlyArray<unknown>, A>(method: (...given: Given) => Attempt<A>, owner: object = store) =>
+    (...given: Given) =>
       Effect.catchTag(
-        Effect.suspend(() => method.call(store, ...given)),
+        Effect.suspend(() => method.call(owner, ...given)),
         "ClusterStorageError",
         ({ detail }) => new RoomsError({ reason: "unavailable", detail })
       )
   return {
-    guestOf: served(store.guestOf),
+    guestOf: served(guests.guestOf, guests),
+    hasPlayed: served(guests.hasPlayed, guests),
+    link: served(guests.link, guests),
     signedIn: served(store.signedIn),
+    seated: served(store.seated),
+    mergeAll: served(() => people.mergeAll())(),
+    idsOf: served(store.idsOf),
     recordOf: served(store.recordOf),
     load: served(store.load),
     settle: served(store.settle),
     read: served(store.read),
+    readOwn: served(store.readOwn),
+    list: served(store.list),
+    setName: served(store.setName),
     update: served(store.update),
     leaderboard: served(store.leaderboard),
+    skipped: served(() => new RankingTables(tables).skipped())(),
     guestsOf: served((account: string) => tables.guestsOf(account)),
     erase: served((account: string) => tables.erase(account)),
     backUp: served((request: PageRequest) =>
-      PlayerBackup.page({ read: tables.database.read, hasRefusedKeys: true }, tables.cluster, request)
+      PlayerBackup.page({ read: tables.database.read, hasRefusedKeys: true, hasNotes: true }, tables.cluster, request)
     ),
     restore: served((lines: ReadonlyArray<string>) => PlayerBackup.restore(tables, game, lines))
   }

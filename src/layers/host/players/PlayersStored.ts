@@ -1,5 +1,6 @@
 /** Provides `Players` to a node whose game or server file needs it, and gives the server file its client. */
 import { Cause, Clock, Context, Deferred, Effect, Exit, Layer, Runtime, Schedule } from "effect"
+import { boardsOf } from "../../../core/host/players/Settling.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import type { PlayersClient } from "../../../services/backend/PlayersClient.ts"
 import { RoomsFailure } from "../../../services/backend/RoomsClient.ts"
@@ -9,12 +10,16 @@ import { RoomsError } from "../../../services/clients/RoomsError.ts"
 import { EffectHandler } from "../../../services/host/EffectHandler.ts"
 import { background } from "../../../services/node/Supervisor.ts"
 import { PlayerDatabase, type PlayerDatabaseService } from "../../../services/storage/PlayerDatabase.ts"
+import { retry } from "../../network/queues/Retry.ts"
 import { PlayerTables } from "../../storage/players/PlayerTables.ts"
 import { HookPlayers } from "../backend/HookRooms.ts"
 import * as PlayerStore from "./PlayerStore.ts"
+import * as Ranker from "./Ranker.ts"
 
 const unusedGuestsKeptMs = 7 * 24 * 3_600_000
 const cleanUpEveryMs = 3_600_000
+/** If the storage is out of reach at the start. */
+const mergeAgainMs = 60_000
 
 const checkedId = (account: unknown): Effect.Effect<string, RoomsError> =>
   typeof account === "string" && account !== ""
@@ -34,7 +39,15 @@ export const clientOf = (players: PlayersService | null): Effect.Effect<PlayersC
       read: (account) => run(({ read }) => Effect.flatMap(checkedId(account), read)),
       update: (account, change, options) =>
         run(({ update }) => Effect.flatMap(checkedId(account), (id) => update(id, change, options?.key))),
-      leaderboard: (name, options = {}) => run(({ leaderboard }) => leaderboard(name, options))
+      leaderboard: (name, options = {}) =>
+        run(({ leaderboard, skipped }) =>
+          Effect.zipWith(leaderboard(name, options), skipped, (page, count) => ({
+            ...page,
+            ...count > 0 && { skipped: count }
+          }))
+        ),
+      list: (options = {}) => run(({ list }) => list(options)),
+      setName: (account, name) => run(({ setName }) => Effect.flatMap(checkedId(account), (id) => setName(id, name)))
     }
   })
 
@@ -67,8 +80,17 @@ export const layer = <E, R>(
     const players = tables && PlayerStore.make(tables, game, guests)
     const hooks = yield* HookPlayers
     if (hooks !== null) yield* Deferred.succeed(hooks, yield* clientOf(players))
-    if (tables === null) return Context.empty()
+    if (tables === null || players === null) return Context.empty()
     if (guests !== null) yield* background("guest cleanup", deleteUnusedGuests(tables))
+    if (guests !== null) {
+      yield* background(
+        "guest merges",
+        Effect.ignore(retry(players.mergeAll, Schedule.spaced(mergeAgainMs)))
+      )
+    }
+    if (game.remembers !== undefined && boardsOf(game.remembers).length > 0) {
+      yield* background("ranking", Ranker.run(tables, game.remembers, game.version))
+    }
     return Context.empty().pipe(
       Context.add(Players, players),
       Context.add(PlayerDatabase, database),

@@ -147,7 +147,8 @@ export const make: Effect.Effect<ReplayAnswering, never, ClusterConfig | Current
     if (tables === null) return yield* refused("invalid", nowhere)
     const { query } = request
     const caller: Credentials | null = request._tag === "operator" ? null : {
-      account: request.account === null ? null : hashOfAccount(request.account),
+      accounts: request.account === null ? [] : [request.account, ...request.aliases ?? []].map(hashOfAccount),
+      trustsAccounts: request.aliases !== undefined,
       passes: query.passes.map(digest)
     }
     if (query._tag === "chunk") return yield* chunkOf(game, tables, query, caller)

@@ -33,6 +33,7 @@ import * as DriverClock from "../../network/webrtc/DriverClock.ts"
 import * as OwnBuild from "../assets/OwnBuild.ts"
 import * as WebSocketWriter from "../WebSocketWriter.ts"
 import * as GameRoutes from "./GameRoutes.ts"
+import * as GuestCookie from "./GuestCookie.ts"
 import * as PageAccess from "./PageAccess.ts"
 import * as PageOperations from "./PageOperations.ts"
 import { decidedHere, fresh } from "./PageOperations.ts"
@@ -221,6 +222,7 @@ const make = Effect.gen(function*() {
       yield* PageReplays.make(socket),
       yield* memberRoutes(socket),
       yield* GameRoutes.routerOf(socket),
+      yield* GuestCookie.routerOf(socket),
       yield* PageOperations.make(socket)
     ),
     archive

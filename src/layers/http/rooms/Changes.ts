@@ -16,7 +16,7 @@ import { idOfRoom, isBackendRoom } from "../../../protocol/Unlisted.ts"
 import type { RoomChanged, RoomDeleted } from "../../../services/clients/BackendCalls.ts"
 import { RoomsError } from "../../../services/clients/RoomsError.ts"
 import { audited, type Notes } from "./Audit.ts"
-import type { Backend, Call } from "./Queries.ts"
+import { type Backend, type Call, seatedAs } from "./Queries.ts"
 import { invalid, type RequestOf, roomOf } from "./Requests.ts"
 import * as RoomFile from "./RoomFile.ts"
 
@@ -85,28 +85,38 @@ export const send = (backend: Backend, { command: given, id, key }: RequestOf<"s
   )
 
 export const remove = (backend: Backend, { id, player }: RequestOf<"remove">): Call<RoomChanged> =>
-  Effect.flatMap(roomOf(id), (room) => submit(backend, room, { _tag: "remove", player }, { player }))
+  Effect.gen(function*() {
+    const room = yield* roomOf(id)
+    const removals = yield* Effect.forEach(
+      yield* seatedAs(backend, room, player),
+      (seated) => submit(backend, room, { _tag: "remove", player: seated }, { player })
+    )
+    return removals[0]
+  })
 
 /** Removes an account from a room that stays. */
 export const eraseIn = (backend: Backend, room: RoomId, account: string): Call<RoomChanged> =>
   submit(backend, room, { _tag: "erase", account }, { account })
 
 export const end = (backend: Backend, { id, key, scores, winner }: RequestOf<"end">): Call<RoomChanged> =>
-  Effect.flatMap(
-    roomOf(id),
-    (room) =>
-      submit(
-        backend,
-        room,
-        {
-          _tag: "end",
-          key: key ?? backend.randomUuid(),
-          ...(winner !== undefined && { winner }),
-          ...(scores !== undefined && { scores: scores.map((one) => ({ ...one })) })
-        },
-        { winner }
-      )
-  )
+  Effect.gen(function*() {
+    const room = yield* roomOf(id)
+    const seatedScores = yield* Effect.forEach(
+      scores ?? [],
+      (one) => Effect.map(seatedAs(backend, room, one.player), ([player]) => ({ ...one, player }))
+    )
+    return yield* submit(
+      backend,
+      room,
+      {
+        _tag: "end",
+        key: key ?? backend.randomUuid(),
+        ...(winner !== undefined && { winner: (yield* seatedAs(backend, room, winner))[0] }),
+        ...(scores !== undefined && { scores: seatedScores })
+      },
+      { winner }
+    )
+  })
 
 const sendableState = (given: unknown): Call<unknown> => {
   const state = asStored(given)

@@ -1,5 +1,5 @@
 /** The calls that change nothing. Their results are copies, so a caller in the process cannot change a room through them. */
-import { Effect, Struct } from "effect"
+import { Array as Arr, Effect, Struct } from "effect"
 import { describe } from "../../../core/data/text/Thrown.ts"
 import { attempt, Failed } from "../../../core/host/faults/TimeLimit.ts"
 import { listingOf } from "../../../core/host/sequencer/Sleep.ts"
@@ -56,14 +56,46 @@ const infoOf = ({ isAwake, listing, room }: PortEntry): RoomInfo => ({
   players: listing.players.map(({ id, ...player }) => ({ ...player, account: id }))
 })
 
-export const list = ({ port }: Backend, { account, after, limit = 100, status }: RequestOf<"list">): Call<RoomPage> =>
+/** This id, followed by the others that the same person has. */
+export const idsOf = ({ players }: Backend, account: string): Call<ReadonlyArray<string>> =>
+  players?.idsOf(account) ?? Effect.succeed([account])
+
+/** The ids under which the player has seats in the room, or else the player as given. */
+export const seatedAs = <Ref extends string | number | null>(
+  backend: Backend,
+  room: RoomId,
+  player: Ref
+): Call<Arr.NonEmptyReadonlyArray<Ref | string>> =>
   Effect.gen(function*() {
-    const { next, rooms } = yield* collect(port, {
+    const ids = typeof player === "string" ? yield* idsOf(backend, player) : []
+    const seats = ids.length > 1 ? (yield* backend.port.read(room))?.state.seats ?? [] : []
+    const seated = ids.filter((id) => seats.some(({ account }) => account?.id === id))
+    return Arr.isNonEmptyArray(seated) ? seated : [player] as const
+  })
+
+/** The first rooms of several lists, each of which is complete up to its `next`. */
+const union = (pages: ReadonlyArray<PortPage>, limit: number): PortPage => {
+  const [end = null] = pages.flatMap(({ next }) => next ?? []).sort()
+  const all = new Map(pages.flatMap(({ rooms }) => rooms).map((one) => [one.room, one]))
+  const names = [...all.keys()].filter((room) => end === null || room <= end).sort()
+  return {
+    rooms: names.slice(0, limit).map((room) => all.get(room)!),
+    next: names.length > limit ? names[limit - 1]! : end
+  }
+}
+
+export const list = (backend: Backend, { account, after, limit = 100, status }: RequestOf<"list">): Call<RoomPage> =>
+  Effect.gen(function*() {
+    const query = {
       after: after === undefined ? null : yield* roomOf(after, "after"),
       limit,
-      ...(account !== undefined && { account }),
       ...(status !== undefined && { status })
-    })
+    }
+    const queries = account === undefined
+      ? [query]
+      : (yield* idsOf(backend, account)).map((id) => ({ ...query, account: id }))
+    const pages = yield* Effect.forEach(queries, (one) => collect(backend.port, one))
+    const { next, rooms } = pages.length === 1 ? pages[0]! : union(pages, limit)
     return structuredClone({ rooms: rooms.map(infoOf), next })
   })
 
@@ -105,7 +137,10 @@ const endOf = (game: AnyGame, state: RoomState): MatchEnd => {
 export const read = (backend: Backend, { id, player }: RequestOf<"read">): Call<RoomDetails | PlayerView> =>
   Effect.gen(function*() {
     const { state, ...entry } = yield* current(backend, yield* roomOf(id))
-    if (player !== undefined) return yield* viewOf(backend.game, state, player)
+    if (player !== undefined) {
+      const [seated] = yield* seatedAs(backend, entry.room, player)
+      return yield* viewOf(backend.game, state, seated)
+    }
     return structuredClone({
       ...infoOf(entry),
       seq: state.seq,

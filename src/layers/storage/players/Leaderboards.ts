@@ -1,7 +1,8 @@
 /** Reads leaderboards. No query reads more than a few thousand entries of an index, even with a million players. */
 import { Effect } from "effect"
 import { sql, type Statement } from "../../../core/storage/Sql.ts"
-import type { Leaderboard, LeaderboardEntry } from "../../../protocol/Leaderboard.ts"
+import type { LeaderboardEntry } from "../../../protocol/Leaderboard.ts"
+import type { BackendLeaderboard as Leaderboard } from "../../../services/backend/PlayersClient.ts"
 import type { ClusterStorageError } from "../../../services/cluster/ClusterStorage.ts"
 import type { PlayerTables } from "./PlayerTables.ts"
 
@@ -12,6 +13,7 @@ export interface Cursor {
 }
 
 interface Row extends Cursor {
+  readonly account: string
   readonly name: string
 }
 
@@ -59,7 +61,8 @@ export class Board {
 
   private rows(selection: Statement): Stored<ReadonlyArray<Row>> {
     return this.tables.database.read(sql`
-      SELECT score, player, name FROM (SELECT score, player FROM hostless_scores WHERE ${selection}) AS chosen
+      SELECT score, player, account, coalesce(${this.tables.notes.of("name", sql`chosen.player`)}, name) AS name
+      FROM (SELECT score, player FROM hostless_scores WHERE ${selection}) AS chosen
       JOIN hostless_players USING (player) ORDER BY score DESC, player DESC`) as Stored<never>
   }
 
@@ -87,10 +90,10 @@ export class Board {
       const first = yield* this.rankOf(shown[0]!.score)
       const tied = shown.filter(({ score }) => score === shown[0]!.score).length
       const second = tied < shown.length ? yield* this.rankOf(shown[tied]!.score) : first
-      const entries = shown.map(({ name, player, score }) => {
+      const entries = shown.map(({ account, name, player, score }) => {
         const at = shown.findIndex((row) => row.score === score)
         const rank = at === 0 ? first : { ...second, rank: Math.max(second.rank, first.rank + tied) + at - tied }
-        return { ...rank, name, score, isOwn: player === reader }
+        return { ...rank, account, name, score, isOwn: player === reader }
       })
       return { entries, next: rows.length > limit ? `${last.score} ${last.player}` : null }
     })

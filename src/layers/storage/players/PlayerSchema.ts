@@ -1,8 +1,18 @@
 /** The players' tables. */
 
 /** The keys whose update was refused. `key` is a hash, as in `hostless_settled`, and no key is in both. */
-export const createRefusedKeys = "CREATE TABLE IF NOT EXISTS hostless_refused "
+const createRefusedKeys = "CREATE TABLE IF NOT EXISTS hostless_refused "
   + "(player text NOT NULL, key text NOT NULL, reason text NOT NULL, PRIMARY KEY (player, key))"
+
+/** Facts that only a few players have. See `PlayerNotes`. */
+const createNotes = "CREATE TABLE IF NOT EXISTS hostless_notes "
+  + "(cluster text NOT NULL, kind text NOT NULL, player text NOT NULL, value text NOT NULL, PRIMARY KEY (cluster, kind, player))"
+
+/** The statements that create the tables which 0.7.0 lacks. */
+export const laterTables: Readonly<Record<string, string>> = {
+  hostless_refused: createRefusedKeys,
+  hostless_notes: createNotes
+}
 
 /**
  * A player is found by the `digest` of the account's id, because an index keeps stale copies of erased entries. `revision` is
@@ -23,4 +33,4 @@ export const createPlayerTables = `
   CREATE INDEX IF NOT EXISTS hostless_scores_ranked ON hostless_scores (cluster, board, score, player);
   CREATE INDEX IF NOT EXISTS hostless_scores_sampled ON hostless_scores (cluster, board, is_sampled, score) WHERE is_sampled = 1;
   CREATE TABLE IF NOT EXISTS hostless_settled (player text NOT NULL, key text NOT NULL, PRIMARY KEY (player, key));
-  ${createRefusedKeys}`
+  ${Object.values(laterTables).join(";")}`

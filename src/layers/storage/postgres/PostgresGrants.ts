@@ -7,8 +7,8 @@ import type { Rows } from "./PostgresPool.ts"
 
 const isOwnTable = `pg_table_is_visible(own.oid)
   AND own.relname IN ('hostless_format', 'hostless_registry', 'hostless_journal', 'hostless_rooms', 'hostless_files',
-    'hostless_players', 'hostless_scores', 'hostless_settled', 'hostless_refused', 'hostless_replays',
-    'hostless_replay_pieces', 'hostless_replay_players')`
+    'hostless_players', 'hostless_scores', 'hostless_settled', 'hostless_refused', 'hostless_notes',
+    'hostless_replays', 'hostless_replay_pieces', 'hostless_replay_players')`
 
 const grants = `
   SELECT DISTINCT own.oid::regclass::text AS name,

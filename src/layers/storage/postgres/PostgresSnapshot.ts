@@ -10,7 +10,8 @@ import type { Database } from "./PostgresDatabase.ts"
 
 export const findPlayerTables = `SELECT to_regclass('hostless_players') IS NOT NULL AS "exist"`
 
-const findRefusedKeys = `SELECT to_regclass('hostless_refused') IS NOT NULL AS "exist"`
+const findLaterTables = `
+  SELECT to_regclass('hostless_refused') IS NOT NULL AS "hasRefusedKeys", to_regclass('hostless_notes') IS NOT NULL AS "hasNotes"`
 
 /** Steps from group to group in the primary key, instead of reading every room. */
 const findGroups = `
@@ -61,12 +62,13 @@ export const take = Effect.fnUntraced(function*(
   const query = yield* snapshot
   const groups = (yield* query(findGroups, [cluster])).map(({ name }) => name)
   const hasPlayers = (yield* query(findPlayerTables, []))[0]!["exist"] === true
-  const hasRefusedKeys = (yield* query(findRefusedKeys, []))[0]!["exist"] === true
+  const { hasNotes, hasRefusedKeys } = (yield* query(findLaterTables, []))[0]!
   return {
     journals: (after) => Effect.flatMap(query(findPage, [cluster, groups, after]), journalsIn),
     players: hasPlayers
       ? {
-        hasRefusedKeys,
+        hasRefusedKeys: hasRefusedKeys === true,
+        hasNotes: hasNotes === true,
         read: ({ parts, values }) => query(String.raw({ raw: parts }, ...values.map((_, at) => `$${at + 1}`)), values)
       }
       : null

@@ -156,8 +156,9 @@ export class ReplayTables {
     nowMs: number
   ): Request<ReadonlyArray<StoredReplay>> {
     const isHeld = holder === null ? sql`true` : sql`id IN (
-      SELECT id FROM hostless_replay_players WHERE account = ${holder.account}
+      SELECT id FROM hostless_replay_players WHERE account IN (${joined([null, ...holder.accounts])})
       UNION SELECT id FROM hostless_replay_players WHERE pass IN (${joined([null, ...holder.passes])})
+        ${holder.trustsAccounts ? sql`AND account IS NULL` : sql``}
     )`
     const isOlder = after === undefined ? sql`true` : sql`(ended_ms, id) < (${after.endedAtMs}, ${after.id})`
     return this.select(sql`ended_ms IS NOT NULL AND ${isHeld} AND ${isOlder}`, nowMs)

@@ -76,6 +76,7 @@ const snapshotOver = (ask: SqliteThread.Ask): Effect.Effect<StorageSnapshot, Clu
       journals: (after) => ask("snapshotJournals", id, after),
       players: playerTables.length === 0 ? null : {
         hasRefusedKeys: playerTables.includes("hostless_refused"),
+        hasNotes: playerTables.includes("hostless_notes"),
         read: (statement) => ask("snapshotPlayers", id, statement)
       }
     })

@@ -60,6 +60,8 @@ export const Card = Schema.Struct({
   isReady: optional(Schema.Boolean),
   /** Set if its player has chosen to continue without the absent tabs. Any replica may then become the host. */
   hasChosen: optional(Schema.Boolean),
+  /** Set while the tab has no host, if it has been open since it last had one. The match has then not been left. */
+  hasStayed: optional(Schema.Boolean),
   /** Set without a host, if replicas may have used epochs beyond `position` (see `core/tab/checkpoints/UsedEpochs`). */
   usedEpoch: optional(Count),
   /** How many light clients take their checkpoints from this replica. */

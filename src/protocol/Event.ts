@@ -55,6 +55,8 @@ const playerOptions = optional(RoomOptions)
 const nonce = optional(Count)
 /** Set if the reign's host logs only events that it has applied. If one of them fails, the fault is the reader's alone. */
 const isTried = optional(Schema.Literal(true))
+/** Set between tabs. From here on, the room records its `playedAt`. */
+const marksPlay = optional(Schema.Literal(true))
 /** The rules that order the log. Missing in logs that 0.4.0 or earlier wrote. */
 const rules = optional(RulesId)
 /** The host's date, in milliseconds since 1970. Set for rules with a context. Missing in logs that 0.6.0 or earlier wrote. */
@@ -113,6 +115,7 @@ export const Opened = Schema.TaggedStruct("opened", {
   /** Set if the room's effects are delivered. */
   salt,
   isTried,
+  marksPlay,
   rules,
   dateMs
 })
@@ -125,6 +128,7 @@ export const Reigned = Schema.TaggedStruct("reigned", {
   salt,
   nonce,
   isTried,
+  marksPlay,
   rules,
   dateMs
 })
@@ -403,6 +407,8 @@ export const RoomSnapshot = Schema.Struct({
   match: Schema.NullOr(Match),
   /** The events at which play and the current turn began. `play` is null until the countdown is over. */
   began: optional(Schema.Struct({ play: Schema.NullOr(Seq), turn: Seq })),
+  /** Set between tabs: the event of the latest move or input of a person, or 0 if there has been none. */
+  playedAt: optional(Seq),
   /** The tick at which a player last returned to a match from which all were away. */
   reunitedAt: optional(Clock),
   /** Set if the room has a moderator, or its rules have locked it or removed a player. */
@@ -457,6 +463,17 @@ export const RoomSnapshot = Schema.Struct({
 })
 export type RoomSnapshot = typeof RoomSnapshot.Type
 
+/** What `core/replication/Forks` needs to know of a copy of a room. */
+export const LastPlay = Schema.Struct({
+  /** The room's `playedAt`. */
+  seq: Seq,
+  lineage: RoomSnapshot.fields.lineage,
+  /** The version of the room's rules. */
+  version: Count,
+  /** Whether the node knows that no unconfirmed move is at the end of its log. */
+  isConfirmed: Schema.Boolean
+})
+
 /**
  * The end of a room's log. Heads are compared by the reign of the last event, then by its number. `seed` distinguishes
  * successive rooms of the same name. `ended` means that the last event ended the room, and `why` is set if it still had
@@ -474,7 +491,9 @@ export const Head = Schema.Struct({
   /** The nonce of `reign` in this log. */
   nonce,
   /** The log was restored from the journal at start-up and, as far as the node knows, has not advanced since. */
-  restored: optional(Schema.Literal(true))
+  restored: optional(Schema.Literal(true)),
+  /** Set only in a sync between tabs, and never stored. */
+  play: optional(LastPlay)
 })
 export type Head = typeof Head.Type
 

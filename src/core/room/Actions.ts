@@ -251,5 +251,7 @@ export const apply = (
   if (batch === undefined) return state
   // A room has no receipts if its game gained actions after it was opened.
   const receipts = state.receipts ?? noReceipts(0 as Seq)
-  return { ...state, receipts: including(receipts, { ...batch, seq, refusals }) }
+  const isPlayed = state.playedAt !== undefined && refusals.length < actions.length &&
+    !before.seats.some(({ profile, seat }) => seat === event.by && profile.bot === true)
+  return { ...state, receipts: including(receipts, { ...batch, seq, refusals }), ...isPlayed && { playedAt: seq } }
 }

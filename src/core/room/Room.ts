@@ -142,6 +142,7 @@ export const reigned = ({ isTried: _t, rules: _r, ...state }: RoomState, event: 
     // In the logs of 0.4.0, a host counts no pauses.
     ...(state.time && !event.isTried && { time: Pauses.switched(state.time, false) }),
     ...(event.isTried && { isTried: true }),
+    ...(event.marksPlay && { playedAt: state.playedAt ?? 0 as Seq }),
     ...(event.rules && { rules: event.rules }),
     ...RoomTime.datedBy(event, state.clock),
     reign: event.reign,
@@ -314,6 +315,7 @@ const opened = (rules: AnyRules, event: EventOf<"opened">, reign: ReignRef): Roo
   ...(rules.Action !== undefined && { receipts: Actions.noReceipts(event.seq) }),
   ...(RoomTime.keepsTime(rules) && { time: RoomTime.begun }),
   ...(event.isTried && { isTried: true }),
+  ...(event.marksPlay && { playedAt: 0 as Seq }),
   ...(event.rules && { rules: event.rules }),
   ...RoomTime.datedBy(event, 0),
   game: Players.initialGame(rules, event, event.options)
@@ -361,6 +363,7 @@ const stepped = (rules: AnyRules, room: RoomState, inputs: ReadonlyArray<SeatInp
 const tick = (rules: AnyRules, state: RoomState, event: Omit<EventOf<"tick">, "_tag">): Applying => {
   const seats = event.inputs.length === 0 ? (state.seats as Array<SeatRecord>) : [...state.seats]
   const inputs: Array<SeatInput<unknown>> = []
+  let isPlayed = false
   for (const [seat, number, input] of event.inputs) {
     if (number === bySubstitute && (state.placed || state.match?.substituted.includes(seat))) {
       inputs.push({ seat, input })
@@ -372,6 +375,7 @@ const tick = (rules: AnyRules, state: RoomState, event: Omit<EventOf<"tick">, "_
     moved.lastInput = number
     moved.inputHash = chainInput(record.inputHash, number, input)
     seats[at] = moved
+    isPlayed ||= record.profile.bot !== true
     if (state.moderation?.muted.includes(seat) !== true) inputs.push({ seat, input })
   }
   if (state.paused !== undefined) {
@@ -384,6 +388,7 @@ const tick = (rules: AnyRules, state: RoomState, event: Omit<EventOf<"tick">, "_
   next.seq = event.seq
   next.clock = state.clock + 1 as Clock
   next.seats = seats
+  if (isPlayed && next.playedAt !== undefined) next.playedAt = event.seq
   if (result !== null) next.game = result.state
   if (next.suspended !== undefined) return next
   if (next.match !== null) return tickMatch(rules, next, next.match, inputs)
@@ -439,6 +444,7 @@ export const hash = (state: RoomState): number => {
     ...rest,
     barredEarlier: undefined,
     dated: undefined,
+    playedAt: undefined,
     retried: undefined,
     ...(rest.time && { time: Pauses.switched(rest.time, false) }),
     seats: rest.seats.map(({ aliases: _a, current: _, ...record }) => record)
@@ -455,7 +461,10 @@ export const compareHeads = (
  * Whether a log that ends at `head` is a prefix of this state's log. Returns true if the lineage does not reach back
  * that far.
  */
-export const contains = (state: RoomState, head: { readonly reign: ReignRef; readonly seq: Seq }): boolean => {
+export const contains = (
+  state: Pick<RoomState, "lineage" | "seq">,
+  head: { readonly reign: ReignRef; readonly seq: Seq }
+): boolean => {
   if (head.seq > state.seq) return false
   if (head.seq < state.lineage[0]!.seq) return true
   const at = state.lineage.findIndex((entry) => equals(entry.reign, head.reign))

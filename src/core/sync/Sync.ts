@@ -14,6 +14,7 @@ import { longestOf } from "../election/health/Path.ts"
 import { resentMs } from "../election/health/Stalled.ts"
 import { majority } from "../raft/Quorum.ts"
 import * as ColdStart from "../replication/ColdStart.ts"
+import * as Forks from "../replication/Forks.ts"
 import { isEndOf } from "../replication/RoomStore.ts"
 import { compareHeads } from "../room/Room.ts"
 
@@ -76,6 +77,8 @@ export interface State {
   readonly fetching: (Ahead & { readonly sinceMs: number }) | null
   /** Peers that did not send a room that they claimed to hold. */
   readonly mute: ReadonlySet<PeerId>
+  /** The copies whose play has had its turn, by peer and room. Three copies could otherwise replace each other for ever. */
+  readonly fetched?: ReadonlySet<string>
   /** Set once only the rules have kept the sync from completing. */
   readonly isWaiting?: true
   /** Set while the winner of a heal waits for its pair. It fetches nothing, because the loser's log may rank higher. */
@@ -220,9 +223,10 @@ const corrected = (state: State, peer: PeerId, head: Head): State => {
   const heads = state.answers.get(peer)
   if (heads === undefined) return state
   const others = heads.filter(({ room }) => room !== head.room)
-  const { restored } = heads.find(({ room }) => room === head.room) ?? {}
-  const actual = { ...head, ...(restored && { restored }) }
-  return { ...state, answers: new Map(state.answers).set(peer, [...others, actual]) }
+  const { play, restored } = heads.find(({ room }) => room === head.room) ?? {}
+  const actual = { ...head, ...(restored && { restored }), ...(play && { play }) }
+  const fetched = play && { fetched: new Set(state.fetched).add(`${peer} ${head.room}`) }
+  return { ...state, ...fetched, answers: new Map(state.answers).set(peer, [...others, actual]) }
 }
 
 /** Discards a peer's answer. */
@@ -367,11 +371,13 @@ const ahead = (state: State, { head: own, isUnusable, restart }: Context): Ahead
       continue
     }
     if (ownHead !== undefined && isEndOf(ownHead, head)) continue
-    if (state.quorum === null && restart?.prevailsOver?.(head) === true) continue
+    if (state.quorum === null && restart?.prevailsOver?.(head) === true && Forks.compare(head, ownHead) <= 0) continue
     if (ends.some((end) => end.head.room === head.room && isEndOf(end.head, head))) continue
     if (isUnusable?.(peer, head) === true) continue
     const before = furthest.get(head.room)?.head ?? ownHead
-    if (before === undefined || compareHeads(head, before) > 0) furthest.set(head.room, { peer, head })
+    const byPlay = Forks.compare(head, before)
+    if (byPlay > 0 && state.fetched?.has(`${peer} ${head.room}`) === true) continue
+    if (before === undefined || (byPlay || compareHeads(head, before)) > 0) furthest.set(head.room, { peer, head })
   }
   for (const [room, { peer }] of furthest) return { room, peer }
   return null

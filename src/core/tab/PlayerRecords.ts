@@ -7,7 +7,8 @@ import type { MemberList } from "../../protocol/Members.ts"
 import { claimsMax, type PlayerRecord, type SeatClaim } from "../../protocol/Party.ts"
 import type { Person } from "./Joining.ts"
 
-const isSameSeat = (a: SeatClaim, b: SeatClaim): boolean => a.room === b.room && a.tokenHash === b.tokenHash
+const isSameSeat = (a: SeatClaim, b: Pick<SeatClaim, "room" | "tokenHash">): boolean =>
+  a.room === b.room && a.tokenHash === b.tokenHash
 
 export class PlayerRecords {
   private readonly records: Map<PeerId, PlayerRecord>
@@ -48,6 +49,14 @@ export class PlayerRecords {
     return this.of(id).seats?.filter((claim) =>
       !all.some(({ seats }) => seats?.some((other) => other.atMs > claim.atMs && isSameSeat(other, claim)))
     )
+  }
+
+  /** The tab that has claimed this seat last, or null if none has. */
+  holderOf(seat: Pick<SeatClaim, "room" | "tokenHash">): PeerId | null {
+    const claims = [...this.records].flatMap(([id, { seats = [] }]) =>
+      seats.filter((claim) => isSameSeat(claim, seat)).map(({ atMs }) => ({ id, atMs }))
+    )
+    return claims.sort((a, b) => b.atMs - a.atMs)[0]?.id ?? null
   }
 
   nameOf(id: PeerId): string | null {

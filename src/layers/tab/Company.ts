@@ -1,6 +1,7 @@
 /**
  * Tracks, in either role, which tabs this one has to wait for while it has no host: the members of the pair, or in a match
- * that has none yet those of `core/tab/LastSeenPeers`. It stores them, reports them to the page, and puts them on the tab's card.
+ * that has none yet those of `core/tab/LastSeenPeers`. A member that has been closed also waits for the players who still had a
+ * seat. It stores them, reports them to the page, and puts them on the tab's card.
  */
 import { Context, Effect, Layer, Schema, type Scope } from "effect"
 import { isRelated } from "../../core/host/RulesId.ts"
@@ -27,7 +28,7 @@ import * as StoredValues from "./StoredValues.ts"
 import { TabLinks } from "./TabLinks.ts"
 import { TabSetup } from "./TabSetup.ts"
 
-const keys = { linked: "company", present: "present", hadLightClients: "light-clients" }
+const keys = { linked: "company", present: "present", players: "seated", hadLightClients: "light-clients" }
 const checkEveryMs = 1_000
 /** Tabs that are open are normally found within this time, so the player is not asked about them earlier. */
 const askAfterMs = 4_000
@@ -49,6 +50,8 @@ export interface EngineView {
   readonly isCutOff: () => boolean
   /** Whether a narrow path to its host, or from it to all followers, slows its play. */
   readonly isWeak: () => boolean
+  /** The tabs for which the rooms wait if they are left now. */
+  readonly players: () => ReadonlyArray<PeerId>
 }
 
 export class Company extends Context.Tag("hostless/tab/Company")<Company, {
@@ -87,6 +90,7 @@ const make = Effect.gen(function*() {
     )
   const linked = (yield* read(keys.linked, Schema.Literal("earlier", "last"), "last")) ?? "never"
   const present = yield* read(keys.present, Schema.Array(PeerId), [unknownPeer])
+  let players = (yield* read(keys.players, Schema.Array(PeerId), [unknownPeer])) ?? []
   let hadLightClients = (yield* read(keys.hadLightClients, Schema.Boolean, true)) ?? false
   // The monotonic clock of a phone stops while it sleeps.
   const nowMs = (): number => clock.unsafeCurrentTimeMillis()
@@ -115,16 +119,24 @@ const make = Effect.gen(function*() {
     chosenAtMs !== null || cards().some(({ hasChosen }) => hasChosen) ||
     (members.length > 0 && !members.some(mayReturn))
   let missedAtMs = -Infinity
+  /** Only a member knows the latest seats. The other tabs wait for it, and so for those whom it awaits. */
+  const absentPlayers = (peers: Nodes): ReadonlyArray<PeerId> =>
+    lastSeen.away !== "closed" || pairing?.membership?._tag === "out" || cards().some(({ hasStayed }) => hasStayed)
+      ? []
+      : players.filter((id) => id !== self && peers.get(id)?.isHeard !== true && mayReturn(id))
   const absentMembers = (peers: Nodes): ReadonlyArray<PeerId> => {
-    const absent = Absent.absentOf(self, members, peers, Math.min(hostlessMs(), monotonicMs() - missedAtMs))
+    const awaited = [...members, ...absentPlayers(peers)]
+    const absent = Absent.absentOf(self, awaited, peers, Math.min(hostlessMs(), monotonicMs() - missedAtMs))
     if (absent.some((id) => id !== unknownPeer)) missedAtMs = monotonicMs()
     return absent
   }
   const missingOf = (peers: Nodes): ReadonlyArray<PeerId> =>
     !hasPair()
       ? lastSeen.missing(peers)
-      : hostlessSinceMs === null || pairing!.mayHost() || isChosen()
+      : hostlessSinceMs === null || isChosen()
       ? []
+      : pairing!.mayHost()
+      ? absentPlayers(peers)
       : absentMembers(peers)
   const absentOf = (peers: Nodes): ReadonlyArray<PeerId> =>
     (hasPair() ? missingOf(peers) : isChosen() ? [] : lastSeen.absent(peers)).filter(mayReturn)
@@ -161,7 +173,8 @@ const make = Effect.gen(function*() {
       usedEpoch: epochs.beyond(position),
       awaits: awaits.length > 0 ? awaits : undefined,
       isReady: (!hasPair() && position !== null && missingOf(peers).filter(mayReturn).length === 0) || undefined,
-      hasChosen: chosenAtMs !== null || undefined
+      hasChosen: chosenAtMs !== null || undefined,
+      hasStayed: (!hasHost && lastSeen.away !== "closed") || undefined
     })
   }
   /** A light client is no member, and learns who is from a replica's card. */
@@ -173,6 +186,12 @@ const make = Effect.gen(function*() {
     if (named === undefined || pairing === null || hasPair()) return
     pairing.membership = { _tag: "out" }
     run(pairing.save(pairing.membership))
+  }
+  const recordPlayers = (tabs: ReadonlyArray<PeerId>): void => {
+    const others = [...new Set(tabs)].filter((id) => id !== self).sort()
+    if (String(others) === String(players)) return
+    players = others
+    values.write(keys.players, others)
   }
   const look = (hasPlayed = false): void => {
     lastSeen.look(nowMs())
@@ -190,6 +209,7 @@ const make = Effect.gen(function*() {
       last.record = String(record)
       values.write(keys.present, record)
     }
+    if (engine !== null && hasHost && lastSeen.away === null) recordPlayers(engine.players())
     if (!hadLightClients && replicas !== "all" && directory.others().size >= replicas) {
       hadLightClients = true
       values.write(keys.hadLightClients, true)
@@ -209,6 +229,7 @@ const make = Effect.gen(function*() {
       pairing.death = setup.locks.death
     }
     pairing.isChosen = isChosen
+    pairing.awaitsPlayers = () => lastSeen.away === "closed" && missingOf(peersOf()).length > 0
     pairing.isExcluded = (id) => !party.admits(id)
     pairing.onMembers = (pair) => {
       members = pair

@@ -66,6 +66,7 @@ export class PartyLinks extends Context.Tag("hostless/tab/PartyLinks")<PartyLink
   /** See `PlayerRecords`. */
   readonly nameOf: (member: PeerId) => string | null
   readonly seatsOf: (member: PeerId) => ReadonlyArray<SeatClaim> | undefined
+  readonly holderOf: PlayerRecords["holderOf"]
 }>() {}
 
 const readCall = bodyReader(PartyCall)
@@ -175,7 +176,8 @@ const make = Effect.gen(function*() {
       if (hasChanged) changed.unsafeOpen()
     },
     nameOf: (member) => players.nameOf(member),
-    seatsOf: (member) => players.seatsOf(member)
+    seatsOf: (member) => players.seatsOf(member),
+    holderOf: (seat) => players.holderOf(seat)
   })
 })
 

@@ -3,12 +3,14 @@ import { Effect, Layer } from "effect"
 import { areNarrow } from "../../core/election/health/Congestion.ts"
 import { connectMs } from "../../core/tab/Joining.ts"
 import type { Peer } from "../../core/tab/LastSeenPeers.ts"
+import { playersOf } from "../../core/tab/pair/Absent.ts"
 import { listenMsAfter } from "../../core/tab/Settings.ts"
 import type { Card } from "../../protocol/Card.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { comparePositions, type MatchPosition, positionOf } from "../../protocol/MatchPosition.ts"
 import { equals } from "../../protocol/Reign.ts"
 import { Election } from "../../services/Election.ts"
+import { CurrentGame } from "../../services/host/CurrentGame.ts"
 import { RoomOrdering } from "../../services/host/RoomOrdering.ts"
 import { FailureDetector, type PeerHealth } from "../../services/network/FailureDetector.ts"
 import { paced } from "../../services/node/Activity.ts"
@@ -21,6 +23,7 @@ import { Awaited } from "../network/health/Awaited.ts"
 import { Company } from "./Company.ts"
 import { Directory } from "./Directory.ts"
 import { HeardReplicas } from "./HeardReplicas.ts"
+import { PartyLinks } from "./PartyLinks.ts"
 import { StoredCheckpoint } from "./StoredCheckpoint.ts"
 
 type Health = ReadonlyMap<PeerId, PeerHealth>
@@ -37,6 +40,8 @@ const thawedMs = 1_500
 export const make = Effect.gen(function*() {
   const [company, directory, heard, stored] = yield* Effect.all([Company, Directory, HeardReplicas, StoredCheckpoint])
   const { beatEveryMs, suspectAfterMs } = yield* ClusterConfig
+  const { lifetime } = yield* CurrentGame
+  const { holderOf } = yield* PartyLinks
   const clock = yield* Effect.clock
   const { lastSeen, linked } = company
   const nowMs = (): number => Monotonic.nowMs(clock)
@@ -93,7 +98,14 @@ export const make = Effect.gen(function*() {
         ? areNarrow(health.values(), 1)
         : reign !== null && health.get(reign.host)?.isNarrow === true
     }
-    yield* company.attach({ nodes: () => nodesOf(health), hasHost, position, isCutOff, isWeak })
+    /** A game with a lifetime keeps its clock, and waits for nobody. */
+    const players = (): ReadonlyArray<PeerId> =>
+      lifetime !== undefined ?
+        [] :
+        store.ids().flatMap((room) =>
+          playersOf(store.get(room)!.state).map(({ node, tokenHash }) => holderOf({ room, tokenHash }) ?? node)
+        )
+    yield* company.attach({ nodes: () => nodesOf(health), hasHost, position, isCutOff, isWeak, players })
     yield* Effect.addFinalizer(() => Effect.sync(() => stored.get() === null && stored.supersede(position())))
     /** An idle room has no events to show that a thawed tab has caught up, so its host's heartbeats must. */
     const isBackAtRest = (): boolean => {

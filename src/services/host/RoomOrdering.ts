@@ -75,6 +75,8 @@ export interface RoomOrderingService {
   readonly show: (room: RoomId, seq: Seq, epoch: Epoch) => void
   /** Whether this node lost logs in a restart and has not yet received the state that they led to. */
   readonly forgot: () => boolean
+  /** Between tabs: whether this node knows that no unconfirmed move is at the end of its logs. */
+  readonly isConfirmed: () => boolean
   /** When the latest tick of any room was applied, in monotonic milliseconds, or null. */
   readonly lastTickAt: () => number | null
   /** Completes when this node has applied all events up to `cuts`. */

@@ -34,8 +34,10 @@ export class PairingState {
   listener: OutsideListener | null = null
   /** Whether this node may claim a reign, or keep the one that it has. */
   mayHost: () => boolean = () => this.membership?._tag === "alone"
-  /** Set by a tab, as are the next three. Whether a player has chosen to continue without the pair. */
+  /** Set by a tab, as are the next four. Whether a player has chosen to continue without the pair. */
   isChosen: () => boolean = () => false
+  /** Whether the match was left, and some of its players are not back yet. */
+  awaitsPlayers: () => boolean = () => false
   isExcluded: (peer: PeerId) => boolean = () => false
   death: NodeLocks["death"] = () => Effect.never
   onMembers: (members: ReadonlyArray<PeerId>) => void = () => {}

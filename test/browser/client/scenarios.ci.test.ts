@@ -53,7 +53,8 @@ describe.each(kinds)("%s", (kind) => {
   scenario("reports a rollback that happened while the player was away", async ({ join, players, running, world }) => {
     running.cut("A")
     await world.sleep(4_000)
-    assert.isNull(await players[0]!.send(1))
+    // Between tabs, a side on which nobody has played would yield.
+    assert.deepEqual(await Promise.all([players[0]!.send(1), players[1]!.send(2)]), [null, null])
     players[0]!.close()
     running.heal()
     await world.sleep(6_000)

@@ -14,6 +14,8 @@ export interface FrontEnd {
   readonly sit?: (page: Page, name: string) => Promise<unknown>
   /** Plays a little, and returns a check of whether a page's match contains that play. */
   readonly play: (page: Page) => Promise<(page: Page) => Promise<boolean>>
+  /** Set if the friends leave a running game, which then waits for all of them. A lobby does not. */
+  readonly isRunning?: boolean
   /** The selector of the notice about undone play. */
   readonly notice: string
 }
@@ -74,8 +76,11 @@ export const evening = (name: string, orders: ReadonlyArray<Order>, frontEnd: Fr
           const checks = await leave()
           for (const [at, who] of order.entries()) {
             const page = await open(who)
-            if (order.indexOf(cleo) <= at) await entered(page)
-            else await asks(page).filter({ hasText: /Waiting for.*Cleo/ }).waitFor()
+            const last = frontEnd.isRunning === true ? order.at(-1)! : cleo
+            // Only Cleo knows who still had a seat.
+            const awaited = names[order.indexOf(cleo) <= at ? last : cleo]!
+            if (order.indexOf(last) <= at) await entered(page)
+            else await asks(page).filter({ hasText: new RegExp(`Waiting for.*${awaited}`) }).waitFor()
           }
           for (const page of pages()) {
             await entered(page)

@@ -4,13 +4,14 @@ import { isPainted, join, known, until } from "./browsing.ts"
 import { ada, bo, cleo, evening, everyOrder } from "./evening.ts"
 import { buildSite, configure } from "./tabs.ts"
 
-evening("the built-in page", soaked([[bo, cleo, ada]], everyOrder), {
+evening("the built-in page", soaked([[cleo, ada, bo]], everyOrder), {
   build: async (relay) => {
     const site = await buildSite("gather", "--relay", relay)
     configure(site, { timeouts: {} })
     return site
   },
   sit: join,
+  isRunning: true,
   play: async (page) => {
     await until(page, ({ inputs }) => inputs !== null)
     await isPainted(page)

@@ -104,7 +104,7 @@ const healthOf = (
         silentMs: (peer: PeerId) => peers.get(peer)?.silentMs ?? Infinity,
         allowanceMs: (peer: PeerId) => peers.get(peer)?.allowanceMs ?? 0,
         isCutOff: !isEntitled && (waitMs > 0 || hasJustWoken),
-        isHeldBack: !isMember && (pairing?.isOpen === false || isHeldBack(peers)),
+        isHeldBack: isMember ? pairing.awaitsPlayers() : pairing?.isOpen === false || isHeldBack(peers),
         isEntitled,
         tooSlow,
         well

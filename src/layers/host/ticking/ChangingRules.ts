@@ -41,7 +41,14 @@ export const make = (context: HostContext, { order, showWhatIsHeld }: Ordering, 
   const firstEvent = ({ cause, reign }: Hosting, state: RoomState): Effect.Effect<Omit<EventOf<"reigned">, "seq">> =>
     Effect.map(
       EffectHandler,
-      (handler) => ({ _tag: "reigned", reign, cause, nonce: freshNonce(), ...saltOf(game, handler, state) })
+      (handler) => ({
+        _tag: "reigned",
+        reign,
+        cause,
+        nonce: freshNonce(),
+        ...saltOf(game, handler, state),
+        ...context.pair && { marksPlay: true }
+      })
     )
 
   /** Logs the change as the room's first entry in this epoch. */

@@ -272,10 +272,10 @@ export class Ordering {
       const { context, context: { config, game, store } } = this
       if (context.isClosed(room)) return Effect.succeed(null)
       const options = given && config.isInternet === true ? { ...game.match?.internetDefaults, ...given } : given
-      return Effect.flatMap(
-        freshSeeds(game),
-        (seeds) => this.order(hosting, room, [opening(room, seeds, options, this.currentModerator(), store.head(room))])
-      )
+      return Effect.flatMap(freshSeeds(game), (seeds) => {
+        const first = opening(room, seeds, options, this.currentModerator(), store.head(room))
+        return this.order(hosting, room, [context.pair === null ? first : { ...first, marksPlay: true }])
+      })
     })
 
   /** Restarts the time after which an empty room ends. */

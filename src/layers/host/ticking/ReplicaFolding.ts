@@ -226,7 +226,7 @@ export const layer = Layer.scopedContext(
       store: rooms,
       deploying,
       append: (room, drafts, reign, states) => logApplier.append(room, drafts, reign, states),
-      ...Struct.pick(stored, "adopt", "blocking", "conclude", "forgot", "restart", "show"),
+      ...Struct.pick(stored, "adopt", "blocking", "conclude", "forgot", "isConfirmed", "restart", "show"),
       evict: (room) => logApplier.evict(room),
       lastTickAt: () => failovers.lastTickAt,
       reached: (cuts) => reached.wait(rooms, cuts)

@@ -4,6 +4,7 @@
  */
 import { Effect } from "effect"
 import * as ColdStart from "../../../core/replication/ColdStart.ts"
+import * as Forks from "../../../core/replication/Forks.ts"
 import type { LogApplier } from "../../../core/replication/replica/LogApplier.ts"
 import { Restored } from "../../../core/replication/replica/Restored.ts"
 import { headOf } from "../../../core/replication/RoomStore.ts"
@@ -20,6 +21,7 @@ import { Stalls } from "../../../services/network/Stalls.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
 import * as Monotonic from "../../../services/node/Monotonic.ts"
 import { Journal } from "../../../services/storage/Journal.ts"
+import { Pairing } from "../../../services/tab/Pairing.ts"
 import { BackendHooks } from "./BackendHooks.ts"
 import * as Blocking from "./Blocking.ts"
 import type { UndonePlay } from "./UndonePlay.ts"
@@ -96,7 +98,15 @@ export const make = Effect.fnUntraced(function*(logApplier: LogApplier, undone: 
     journal.caughtUp()
   }
 
+  const pairing = yield* Pairing
+  /** A host's log may end with moves that its partner never got. The sole member's does not, and nor does the partner's. */
+  const isConfirmed = (): boolean => {
+    const membership = pairing?.membership
+    return membership?._tag === "alone" || (membership?._tag === "paired" && !membership.isInviter && isAsFound)
+  }
+
   return {
+    isConfirmed,
     blocking,
     deleted,
     followed,
@@ -120,7 +130,8 @@ export const make = Effect.fnUntraced(function*(logApplier: LogApplier, undone: 
       logApplier.rooms.heads().map((head) => {
         const state = logApplier.rooms.get(head.room)?.state
         const nonce = state && Nonces.of(state, head.reign)
-        return { ...head, ...(nonce !== undefined && { nonce }), ...(isAsFound && { restored: true }) }
+        const own: Head = { ...head, ...(nonce !== undefined && { nonce }), ...(isAsFound && { restored: true }) }
+        return Forks.withPlay(own, state, isConfirmed())
       }),
     /**
      * A majority relies on a node's acknowledgement even across a restart, so acknowledgements wait for the journal.

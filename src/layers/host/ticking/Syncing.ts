@@ -5,6 +5,7 @@ import { logsCodec } from "../../../core/data/codec/Logs.ts"
 import { describe, isSame, mayRun } from "../../../core/host/RulesId.ts"
 import * as ColdStart from "../../../core/replication/ColdStart.ts"
 import { displaces, justBegunSeq, mayBeAbandoned, overtakes } from "../../../core/replication/ColdStart.ts"
+import * as Forks from "../../../core/replication/Forks.ts"
 import { headOf } from "../../../core/replication/RoomStore.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import * as Room from "../../../core/room/Room.ts"
@@ -27,9 +28,24 @@ import * as UnusableCopies from "./UnusableCopies.ts"
 
 type Activate = (hosting: Hosting, peer: PeerId, heads: ReadonlyArray<Head>) => Effect.Effect<unknown>
 
-/** Whether a peer's stored log replaces the host's. */
-const prevails = ({ game, rooms, store }: HostContext, hosting: Hosting, stored: Head): boolean => {
-  const own = store.head(stored.room)
+/** The head of the host's own log. A running host stands for all of its log. */
+const ownHeadOf = ({ rooms, store }: HostContext, hosting: Hosting, room: RoomId): Head | undefined => {
+  const head = store.head(room)
+  return head && Forks.withPlay(head, store.get(room)?.state, hosting.sync.stage === "over" || rooms.isConfirmed())
+}
+
+/** The head of a peer's snapshot. Only the peer's answer says whether its moves are confirmed. */
+const peerHeadOf = (hosting: Hosting, peer: PeerId, snapshot: RoomState): Head => {
+  const answered = hosting.sync.answers.get(peer)?.find(({ room }) => room === snapshot.room)
+  return Forks.withPlay(headOf(snapshot), snapshot, answered?.play?.isConfirmed === true)
+}
+
+/** Whether a peer's log replaces the host's. Unless play decides, only a `restored` one can. */
+const prevails = (context: HostContext, hosting: Hosting, stored: Head, restored: boolean): boolean => {
+  const { game, rooms } = context
+  const own = ownHeadOf(context, hosting, stored.room)
+  const byPlay = Forks.compare(stored, own)
+  if (byPlay !== 0 || !restored) return byPlay > 0
   if (mayBeAbandoned(stored, own, rooms.restart?.abandonedTicks)) return false
   return displaces(stored, own, justBegunSeq(game.tickRate))
     || (rooms.restart !== null && overtakes(stored, own, hosting.reign))
@@ -41,7 +57,7 @@ const makeLateLogs = (context: HostContext, activate: Activate) => ({
   welcome: ((hosting, peer, heads) => {
     const further = context.config.quorum
       ? []
-      : heads.filter((head) => head.restored === true && prevails(context, hosting, head))
+      : heads.filter((head) => prevails(context, hosting, head, head.restored === true))
     if (further.length === 0) return activate(hosting, peer, heads)
     hosting.late.set(peer, new Set(further.map(({ room }) => room)))
     return Effect.forEach(
@@ -53,7 +69,7 @@ const makeLateLogs = (context: HostContext, activate: Activate) => ({
   /** Whether the snapshot was requested and should replace this node's room. */
   wins: (hosting: Hosting, from: PeerId, snapshot: RoomState): boolean =>
     hosting.late.get(from)?.has(snapshot.room) === true &&
-    prevails(context, hosting, headOf(snapshot)),
+    prevails(context, hosting, peerHeadOf(hosting, from, snapshot), true),
 
   /** The snapshot was handled. After its last room, the peer becomes a follower. */
   came: (hosting: Hosting, from: PeerId, { room }: Pick<Head, "room">): Effect.Effect<unknown> => {
@@ -244,7 +260,8 @@ const receiving = (
     const own = store.head(room)
     // Both sides of a partition can end the same room, so its successor may rank below this side's end.
     const isSuccessor = own?.ended === true && own.seed !== undefined && snapshot.predecessor?.seed === own.seed
-    if (wins || isSuccessor || own === undefined || Room.compareHeads(snapshot, own) > 0) {
+    const byPlay = Forks.compare(peerHeadOf(hosting, from, snapshot), ownHeadOf(context, hosting, room))
+    if (wins || isSuccessor || own === undefined || (byPlay || Room.compareHeads(snapshot, own)) > 0) {
       rooms.adopt(snapshot, hosting.reign)
       if (wins) context.room(room)?.inputs.clear()
       yield* Effect.logDebug(`adopted room ${room} up to ${seq} from ${from}`)
@@ -293,7 +310,7 @@ export const make = (
         awaitsPair: context.pair?.isUndecided(),
         mayBegin: (read) => context.pair?.mayBegin(hosting, read) !== false && ChangingRules.mayBegin(context),
         isUnusable: (peer, head) => unusable.isUnusable(hosting, peer, head),
-        head: (room) => store.head(room)
+        head: (room) => ownHeadOf(context, hosting, room)
       })
       hosting.sync = state
       context.invariants.check("sync", Sync.invariants, state)

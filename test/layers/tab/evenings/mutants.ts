@@ -18,6 +18,18 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     caughtBy: /^no surprise:/
   },
   {
+    lacks: "the pause of a match that was left",
+    edits: [edit("layers/tab/Company.ts", "? absentPlayers(peers)", "? []")],
+    scenario: "the last to leave returns first, and waits for three minutes",
+    caughtBy: /^paused:/
+  },
+  {
+    lacks: "the precedence of a copy that has been played",
+    edits: [edit("core/replication/Forks.ts", "a.seed !== b.seed || a.play.version !== b.play.version", "true")],
+    scenario: "a player with an older copy continues alone, and makes no move",
+    caughtBy: /^forks:/
+  },
+  {
     lacks: "asking before a played match is left for another",
     edits: [edit("core/tab/Matches.ts", "best === undefined || standing === \"played\"", "best === undefined")],
     scenario: "friends start without a founder who has played",

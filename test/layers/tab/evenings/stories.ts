@@ -3,6 +3,7 @@ import type { Play } from "../../../mutation/Mutant.ts"
 import type { App } from "./App.ts"
 import type { Browser } from "./Browser.ts"
 import { type Evening, planOf, play as playRandom, stage } from "./Evening.ts"
+import { idleCopy, idleFriends, returnInTurn, twoHosts } from "./leaving.ts"
 
 type Story = (evening: Evening, browsers: ReadonlyArray<Browser>) => Promise<void>
 
@@ -102,6 +103,9 @@ export const stories = {
       evening.close(app)
     }
     const again = evening.open(browser!)
+    await evening.world.until(() => again.absence !== null, 10_000)
+    // It waits only because the first tab had a seat, so continuing undoes nothing.
+    again.absence?.continueWithout()
     if (!await evening.world.until(() => again.isPlaying, 10_000)) evening.oracle.fail("playable", "the match waits")
   },
   "a tab without a copy does not offer to continue": async (evening, everybody) => {
@@ -152,6 +156,12 @@ export const stories = {
   },
   "friends start without a founder who has not played": startWithout(false),
   "friends start without a founder who has played": startWithout(true),
+  "the last to leave returns first, and waits for three minutes": returnInTurn([0, 1, 2], [2, 0, 1], 180_000),
+  "a player with an older copy waits": idleCopy("waits", [0, 1]),
+  "a player with an older copy continues alone, and makes no move": idleCopy("continues", [0, 1]),
+  "a player with an older, longer copy finds the others playing": idleCopy("playing", [0, 1]),
+  "friends continue without a player's moves, and make none": idleFriends,
+  "a host that has moved wakes, and meets a larger party that has not": twoHosts,
   "the first to leave returns first": returnFirst(false),
   "the first to leave continues alone": returnFirst(true),
   "a phone wakes after the friend has played on and left": async (evening, everybody) => {

@@ -67,7 +67,7 @@ const returnWithDamagedList = async (c: Classroom) => {
   for (const visit of ["first", "second"]) {
     founder.reopen()
     await c.until(`the ${visit} visit has an outcome`, () => founder.isPlaying || founder.absence !== null)
-    assert.deepEqual(founder.absence?.names, [null])
+    assert.deepEqual(founder.absence?.names, [null, friend.name])
   }
   return { founder, friend }
 }
@@ -80,7 +80,9 @@ it("waits for the others if its list of them is damaged", () =>
     friend.close()
     await keepsEveryNote(c)
     founder.reopen()
-    await c.until("the last to leave waits for nobody", () => founder.isPlaying)
+    await c.until("the last to leave waits for the other player", () => founder.absence !== null)
+    friend.reopen()
+    await keepsEveryNote(c)
   }))
 
 slow(it)(

@@ -3,7 +3,7 @@ import { Schema } from "effect"
 import { Name } from "./Ids.ts"
 
 /** Raise it with every change to a message. It is the only check between releases: in announcements, handshakes and sessions. */
-export const protocolVersion = 3
+export const protocolVersion = 4
 
 export const Port = Schema.Int.pipe(Schema.between(1, 65535))
 

@@ -16,7 +16,7 @@ export const ofChangelog = (changelog, version) => [
 ]
 
 const page =
-  /^dist\/web\/(?:(?:relay\/)?index\.html|assets\/[\w.-]+-[\w-]{8}\.(?:js|css|png)|icon\.(?:png|svg)|manifest\.webmanifest|licences\.md)$/
+  /^dist\/web\/(?:(?:relay\/)?index\.html|assets\/[\w.-]+-[\w-]{8}\.(?:js|css|png)|hold\.js|icon\.(?:png|svg)|manifest\.webmanifest|licences\.md)$/
 const lab = /^dist\/lab\/(?:index\.html|\w+-\w{8}\.(?:js|css)|offline\.js|icon\.svg|licences\.md)$/
 const inspector = /^dist\/inspector\/(?:index\.html|main-\w{8}\.(?:js|css)|icon\.svg|licences\.md)$/
 const tab =

@@ -153,8 +153,8 @@ export class SeatMonitor {
   })
 }
 
-const otherAccount = "You are now signed in as somebody else than the player in your seat. "
-  + "Connect again, with keepSeat to keep a guest's seat."
+const otherAccount = "Your seat belongs to another player than the one you now are. "
+  + "Connect again with that player's token, or with keepSeat if your onAuth had admitted them as a guest."
 
 const standingAt = (self: PeerId, claim: Claim, record: SeatRecord | undefined): HeldSeats.Standing => {
   if (record === undefined) return { _tag: "missing" }

@@ -49,6 +49,8 @@ export interface PlayersService {
   readonly mergeAll: Call<void>
   /** This id, followed by the others that the same person has. */
   readonly idsOf: (account: string) => Call<ReadonlyArray<string>>
+  /** Those of these guests that have become an alias. */
+  readonly aliasesAmong: (guests: ReadonlyArray<string>) => Call<ReadonlySet<string>>
   /** The record with which the account begins a match. Null if the game remembers nothing. */
   readonly recordOf: (account: string) => Call<PlayerRecord | null>
   /** The records of a room's players, once the room's own results are part of them. */

@@ -141,3 +141,11 @@ for (const [name, start, isThere] of [["SQLite", inSqlite, true], ["PostgreSQL",
     })
   })
 }
+
+it("a restored guest's data is checked for a merge that still waits", async () => {
+  const tables = new PlayerTables(await inSqlite(), "game/a")
+  const successor = hashOf("id ada")
+  const guest = JSON.stringify({ ...JSON.parse(playerWith("guest:1", 0)), successor })
+  await run(PlayerBackup.restore(tables, game, [guest, playerWith("ada", 0)].flatMap(withKeysApart)))
+  assert.deepEqual(await run(tables.notes.players("unmerged", "", 10)), [successor])
+})

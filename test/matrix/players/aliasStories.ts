@@ -72,6 +72,21 @@ export const aliasStories = {
       expect([ada.seat, ada.connection.error, (await saved("TV", "ada")).wins]).toEqual([2, null, 1])
     }, {}),
 
+  "closes a guest's open rooms once it has signed in elsewhere, unless they have the account's token": () =>
+    cast(Letters, async ({ enter, saved, stage }) => {
+      let token: string | null = null
+      const [own, other] = [await enter("Phone", "a", { token: () => token }), await enter("Phone", "b")]
+      other.onError(() => {})
+      token = "ada"
+      await saved("Phone", token)
+      await stage.world.sleep(5_000)
+      expect(other.connection.error).toMatchObject({ reason: "auth", message: expect.stringMatching(/has signed in/) })
+      await own.moves.win()
+      await stage.world.sleep(2_000)
+      expect([own.connection.error, (await saved("TV", "ada")).wins]).toEqual([null, 1])
+      expect((await enter("TV", "b", { token: "ada" })).seat).toBe(1)
+    }, {}),
+
   "passes on a reservation, and a removal under any of a person's ids": () =>
     cast(Letters, async ({ enter, guestOf, saved, stage }) => {
       const backend = stage.running.backend()

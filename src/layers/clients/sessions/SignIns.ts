@@ -4,11 +4,13 @@ import { loggable } from "../../../core/data/text/Thrown.ts"
 import { lacksData, renewInMs } from "../../../core/host/SignIn.ts"
 import type { Holder } from "../../../core/network/admission/Allowances.ts"
 import { LogLimiter } from "../../../core/network/admission/LogLimiter.ts"
+import { isGuest } from "../../../core/room/SeatTokens.ts"
 import type { ClientMessage } from "../../../protocol/Session.ts"
 import { groundsIn, withGrounds } from "../../../services/backend/Grounds.ts"
 import { type AccountsService, AuthError } from "../../../services/clients/Accounts.ts"
+import { Guests, Players, type PlayersService } from "../../../services/clients/Players.ts"
 import { paced } from "../../../services/node/Activity.ts"
-import { supervised } from "../../../services/node/Supervisor.ts"
+import { every, supervised } from "../../../services/node/Supervisor.ts"
 import * as HookErrors from "../../host/backend/HookErrors.ts"
 import * as Identification from "../../host/players/Identification.ts"
 import { Obstacle } from "../../host/players/Identification.ts"
@@ -21,10 +23,14 @@ const signsInWithinMs = 30_000
 /** Closing at once could discard the refusal on its way to the client. */
 const closeAfterMs = 500
 const expiryCheckEveryMs = 500
+const aliasCheckEveryMs = 3_000
 const reasonLengthMax = 256
 
 const refused = (detail: string): AuthError => new AuthError({ reason: "refused", detail })
 const expired = "Your sign-in has expired."
+
+const otherAccount = "The new token is for another account. Connect again to change accounts."
+const guestIsGone = "This guest has signed in to an account. Connect again with that account's token."
 
 const tooManyConnections = "Your account has reached its limit of connections. Close another tab, and try again."
 const wrongResult = "The server's onAuth has returned an invalid result. Its log has the details."
@@ -72,7 +78,7 @@ export const make = Effect.fnUntraced(
         return yield* withGrounds(refused(expired), { why, isTemporary: true })
       }
       if (!idsOf(found).includes(holder.account ?? account.id)) {
-        return yield* refused("The new token is for another account. Connect again to change accounts.")
+        return yield* refused(isGuest(account) && isGuest({ id: holder.account! }) ? guestIsGone : otherAccount)
       }
       if (!quotas.identify(holder, account.id)) return yield* new Obstacle({ detail: tooManyConnections })
       // The client's `join` follows. Until then, it must not watch a room that this token was not checked for.
@@ -126,6 +132,22 @@ export const make = Effect.fnUntraced(
       }
     }
     yield* supervised("token expiry", paced(expiryCheckEveryMs, expiryCheckEveryMs, Effect.sync(expire)))
+
+    /** A guest may sign in on any server. Its open connections must then show that they may act for the account. */
+    const expireAliases = Effect.fnUntraced(function*({ aliasesAmong }: PlayersService) {
+      const guests = [...deadlines.keys()].flatMap(({ access }) =>
+        access !== null && isGuest(access.account) ? access.account.id : []
+      )
+      const aliases = yield* aliasesAmong(guests)
+      for (const session of aliases.size === 0 ? [] : deadlines.keys()) {
+        if (session.access !== null && aliases.has(session.access.account.id)) deadlines.set(session, now())
+      }
+    })
+    const players = yield* Players
+    if (players !== null && (yield* Guests) !== null) {
+      // While the players are out of reach, no guest can reach an account's data either.
+      yield* supervised("alias expiry", every(aliasCheckEveryMs, Effect.ignore(expireAliases(players))))
+    }
 
     return {
       arrived: (session: ClientSession): void => void deadlines.set(session, now() + signsInWithinMs),

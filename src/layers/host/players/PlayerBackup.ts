@@ -179,7 +179,11 @@ export const restore = Effect.fnUntraced(function*(
         groups.push([
           ...tables.replacing(change),
           ...row.fixedName === undefined ? [] : [noting("name", row.fixedName)],
-          ...isUnreadable ? [noting("skipped", "")] : []
+          ...isUnreadable ? [noting("skipped", "")] : [],
+          // The next start finds out from the keys whether this data still has to be merged.
+          ...row.successor !== null && (row.saved ?? row.mu) !== null
+            ? [tables.notes.setting("unmerged", row.successor, "", sql`true`)]
+            : []
         ])
         if (isUnreadable) others.push({ id: row.account, result: "closed" })
         else restored++

@@ -309,6 +309,7 @@ export const make = (tables: PlayerTables, game: AnyGame, options: GuestOptions 
     seated: served(store.seated),
     mergeAll: served(() => people.mergeAll())(),
     idsOf: served(store.idsOf),
+    aliasesAmong: served(tables.aliasesAmong, tables),
     recordOf: served(store.recordOf),
     load: served(store.load),
     settle: served(store.settle),

@@ -2,7 +2,7 @@
  * Reads and writes players' rows. A write is a compare-and-set that travels in one message, so no lock waits for a server, and
  * a conflict is no error that PostgreSQL would log with the row.
  */
-import { Effect } from "effect"
+import { Array as Arr, Effect } from "effect"
 import { digest } from "../../../core/room/SeatTokens.ts"
 import { joined, sql, type SqlRows, type Statement } from "../../../core/storage/Sql.ts"
 import type { ClusterStorageError } from "../../../services/cluster/ClusterStorage.ts"
@@ -65,6 +65,7 @@ const hasRevision = (player: string, revision: string): Statement =>
 export const locking = (players: ReadonlyArray<string>): ReadonlyArray<Statement> =>
   players.toSorted().map((player) => sql`UPDATE hostless_players SET revision = revision WHERE player = ${player}`)
 
+const accountsPerRead = 250
 const deletedAtOnce = 256
 
 export class PlayerTables {
@@ -84,6 +85,16 @@ export class PlayerTables {
       this.select(sql`cluster = ${this.cluster} AND digest IN (${joined(digests)})`),
       (rows) => digests.map((one) => rows.find((row) => row.digest === one))
     )
+  }
+
+  aliasesAmong(accounts: ReadonlyArray<string>): Stored<ReadonlySet<string>> {
+    const pages = Effect.forEach(
+      Arr.chunksOf(accounts, accountsPerRead),
+      (some) =>
+        this.database.read(sql`SELECT account FROM hostless_players
+        WHERE cluster = ${this.cluster} AND digest IN (${joined(some.map(hashOf))}) AND successor IS NOT NULL`)
+    )
+    return Effect.map(pages, (rows) => new Set(rows.flat().map((row) => row["account"] as string)))
   }
 
   byPlayer(player: string): Stored<PlayerRow | undefined> {

@@ -5,6 +5,7 @@ import type { Endpoint } from "../../../src/browser/client/index.ts"
 import * as ClientGatewayUdp from "../../../src/layers/clients/sessions/ClientGatewayUdp.ts"
 import * as SessionsServed from "../../../src/layers/clients/sessions/SessionsServed.ts"
 import * as ServerFile from "../../../src/layers/host/backend/ServerFile.ts"
+import { EncodedAnswer } from "../../../src/layers/http/rooms/BackendRoutes.ts"
 import * as BackupRoutes from "../../../src/layers/http/rooms/BackupRoutes.ts"
 import * as RoomsOverPort from "../../../src/layers/http/rooms/RoomsOverPort.ts"
 import * as NodeIdentityFixed from "../../../src/layers/network/identity/NodeIdentityFixed.ts"
@@ -100,7 +101,10 @@ export class Processes {
     )
     const call = Effect.flatMap(routes, (all) => all[`POST /api/backend/${name}`]!(request))
     const result = await this.run(node, Effect.either(call))
-    if (result?._tag === "Right") return result.right as never
+    if (result?._tag === "Right") {
+      const answer = result.right
+      return answer instanceof EncodedAnswer ? JSON.parse(new TextDecoder().decode(answer.bytes)) : answer
+    }
     throw new RoomsFailure(result?.left ?? { reason: "unavailable", detail: `${node} is down.` })
   }
 

@@ -119,6 +119,9 @@ for (const name of given.servers.split(",")) servers.push({ name, project: await
 for (let round = 0; round < Number(given.rounds); round++) {
   for (const { name, project, rounds } of servers) rounds.push(await measure(checkouts[name], project))
 }
-const mediansOf = (rounds) =>
-  Object.fromEntries(Object.keys(rounds[0]).map((what) => [what, +median(rounds.map((one) => one[what])).toFixed(1)]))
-console.table(Object.fromEntries(servers.map(({ name, rounds }) => [name, mediansOf(rounds)])))
+const summaryOf = (rounds) => {
+  const medians = Object.keys(rounds[0]).map((what) => [what, median(rounds.map((one) => one[what]))])
+  const worst = ["longest stall of any round, ms", Math.max(...rounds.map((one) => one["longest stall, ms"]))]
+  return Object.fromEntries([...medians, worst].map(([what, value]) => [what, +value.toFixed(1)]))
+}
+console.table(Object.fromEntries(servers.map(({ name, rounds }) => [name, summaryOf(rounds)])))

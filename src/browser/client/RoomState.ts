@@ -1,7 +1,7 @@
 /** Derives the public values of a room from a client. */
 import { mayMoveIn } from "../../core/client/session/OwnTurn.ts"
 import type { ReceivedView } from "../../core/client/session/Views.ts"
-import { isSame } from "../../core/data/Same.ts"
+import { isSameInOrder } from "../../core/data/Same.ts"
 import { majority } from "../../core/raft/Quorum.ts"
 import { optionRulesOf } from "../../core/room/Rules.ts"
 import { seenFrom } from "../../core/tab/Viewpoint.ts"
@@ -17,7 +17,7 @@ import type { ConnectionState, Match, Player, RoomState } from "./Room.ts"
 import type { NodeInTab } from "./tab/NodeInTab.ts"
 
 /** Keeps the identity of small, plain values that have not changed. */
-export const stable = <A>(before: A | undefined, now: A): A => isSame(before, now) ? before! : now
+export const stable = <A>(before: A | undefined, now: A): A => isSameInOrder(before, now) ? before! : now
 
 const sourcesOf = new WeakMap<object, ReadonlyArray<unknown>>()
 

@@ -6,8 +6,8 @@
  * are `===` are skipped, so diffing two immutable states costs time only for what changed.
  *
  * Plain data means null, booleans, finite numbers, strings, bytes (`Uint8Array`), arrays and plain objects. A key whose
- * value is `undefined` counts as absent, and key order is not preserved. Numbers are compared with `===`, so −0 equals 0.
- * Only the encoding `edits` has edits of arrays and bytes.
+ * value is `undefined` counts as absent. Numbers are compared with `===`, so −0 equals 0.
+ * Only the encoding `edits` has edits of arrays and bytes, and keeps the order of keys.
  */
 
 import { bodyBytesMax } from "../../protocol/Frame.ts"
@@ -24,6 +24,7 @@ import { isContainer, own, sameBytes } from "./StateHash.ts"
  * - `[]` removes an object's key (not allowed at the top level or in an array);
  * - an object changes the given keys of an object or indices of an array; `{}` changes nothing;
  * - `["b", difference]` edits bytes (see `ByteDiff`);
+ * - `["o", keys, patch]` patches an object, and then moves these keys to its end;
  * - `["a", runs, gap, patch, gap, patch, …]` edits an array. `runs` has the start in the base (−1 for new entries) and
  *   the length of each run of the result. Each patch applies after `gap` unchanged entries, and each new entry has one.
  */
@@ -36,8 +37,11 @@ export type Patch =
   | readonly []
   | readonly [replacement: unknown]
   | readonly ["b", difference: Uint8Array]
+  | KeyMoves
   | ArrayEdits
   | { readonly [key: string]: Patch }
+
+type KeyMoves = readonly ["o", keys: ReadonlyArray<string>, patch: { readonly [key: string]: Patch }]
 
 type ArrayEdits = readonly ["a", runs: ReadonlyArray<number>, ...changes: ReadonlyArray<unknown>]
 
@@ -109,7 +113,8 @@ const betweenObjects = (base: Values, next: Values, encoding: Encoding): Patch |
   const patch: Record<string, Patch> = {}
   let changed = false
   let kept = 0
-  for (const key of Object.keys(next)) {
+  const keys = Object.keys(next)
+  for (const key of keys) {
     if (next[key] === undefined) continue
     const before = own(base, key)
     if (before !== undefined) kept++
@@ -120,7 +125,8 @@ const betweenObjects = (base: Values, next: Values, encoding: Encoding): Patch |
     changed = true
   }
   let removed = 0
-  for (const key of Object.keys(base)) {
+  const known = Object.keys(base)
+  for (const key of known) {
     if (base[key] === undefined || own(next, key) !== undefined) continue
     if (isRefusedKey(key)) throw new TypeError(`diff: the key ${key} is not allowed`)
     patch[key] = []
@@ -128,7 +134,23 @@ const betweenObjects = (base: Values, next: Values, encoding: Encoding): Patch |
   }
   // With no keys in common, replacing the object is smaller than listing the removals.
   if (removed > 0 && kept === 0) return [next]
+  const isInOrder = encoding === "stored" || keys.every((key, at) => key === known[at])
+  const moved = isInOrder ? [] : movedKeys(base, next)
+  if (moved.length > 0) return ["o", moved, patch]
   return changed || removed > 0 ? patch : undefined
+}
+
+/** Engines keep integer keys in order by themselves. */
+const namesOf = (value: Values): ReadonlyArray<string> =>
+  Object.keys(value).filter((key) => value[key] !== undefined && !/^(?:0|[1-9]\d{0,8})$/.test(key))
+
+/** The keys that must move to the end. None if the new ones come last, where a patch adds them anyway. */
+const movedKeys = (base: Values, next: Values): ReadonlyArray<string> => {
+  const names = namesOf(next)
+  let staying = 0
+  for (const name of namesOf(base)) if (name === names[staying]) staying++
+  const moved = names.slice(staying)
+  return moved.some((name) => Object.hasOwn(base, name)) ? moved : []
 }
 
 const betweenArrays = (base: ReadonlyArray<unknown>, next: ReadonlyArray<unknown>): Patch | undefined => {
@@ -200,6 +222,7 @@ const applyAt = (base: unknown, patch: Patch, depthLeft: number, copies: Copies)
   if (isList(patch)) {
     if (patch.length === 1) return patch[0]
     if (patch[0] === "a") return applyEdits(base, patch as ArrayEdits, depthLeft, copies)
+    if (patch[0] === "o") return applyMoves(base, patch as KeyMoves, depthLeft, copies)
     if (patch[0] !== "b") throw new PatchMisfit("patch removes something other than an object key")
     const difference = patch[1] as Uint8Array
     const bytes = base instanceof Uint8Array ? ByteDiff.patch(base, difference, editedBytesMax(base, difference)) : null
@@ -215,6 +238,17 @@ const applyAt = (base: unknown, patch: Patch, depthLeft: number, copies: Copies)
   return Array.isArray(base)
     ? applyToArray(base, patch, keys, depthLeft - 1, copies)
     : applyToObject(base as Values, patch, keys, depthLeft - 1, copies)
+}
+
+const applyMoves = (base: unknown, [, keys, patch]: KeyMoves, depthLeft: number, copies: Copies): Values => {
+  const value = applyAt(base, patch, depthLeft, copies)
+  if (!isContainer(value) || Array.isArray(value) || !keys.every((key) => Object.hasOwn(value, key))) {
+    throw new PatchMisfit("patch moves a key that the base lacks")
+  }
+  const moved = new Set(keys)
+  const all = [...Object.keys(value).filter((key) => !moved.has(key)), ...moved]
+  copies?.(32 * all.length)
+  return Object.fromEntries(all.map((key) => [key, (value as Values)[key]]))
 }
 
 const missing = Symbol()
@@ -318,6 +352,10 @@ const isFrom = (least: number, value: unknown): boolean => Number.isInteger(valu
 
 const isEdits = ([kind, runs, ...changes]: ReadonlyArray<unknown>, depthLeft: number, isNumber: IsNumber): boolean => {
   if (kind === "b") return runs instanceof Uint8Array && changes.length === 0
+  if (kind === "o") {
+    return Array.isArray(runs) && runs.every((key) => typeof key === "string") && changes.length === 1 &&
+      isContainer(changes[0]) && !Array.isArray(changes[0]) && isPatchWithin(changes[0], depthLeft, false, isNumber)
+  }
   return kind === "a" && depthLeft > 0 && Array.isArray(runs) && runs.length % 2 === 0 && changes.length % 2 === 0
     && runs.every((value, at) => isFrom(at % 2 === 0 ? -1 : 1, value))
     && changes.every((value, at) =>

@@ -2,7 +2,7 @@
 import type { RoomSnapshot as RoomState, SeatRecord } from "../../protocol/Event.ts"
 import type { Match as MatchRecord, MatchView } from "../../protocol/Match.ts"
 import { lineageShownMax, type RoomView, type SeatView } from "../../protocol/View.ts"
-import { isSame } from "../data/Same.ts"
+import { isSameInOrder } from "../data/Same.ts"
 import { isFinished } from "./BackendRecord.ts"
 import * as Match from "./Match.ts"
 import * as Moderation from "./Moderation.ts"
@@ -53,7 +53,7 @@ export const viewAround = (
   }
   if (state.options !== null) shown.options = state.options
   const context = rules.contextView(state)
-  shown.context = isSame(context, previous?.view.context) ? previous!.view.context! : context
+  shown.context = isSameInOrder(context, previous?.view.context) ? previous!.view.context! : context
   return shown
 }
 

@@ -8,7 +8,7 @@ import type { RoomId, SeatId } from "../../protocol/Ids.ts"
 import { exactProblem, withoutValue } from "../../protocol/SchemaProblem.ts"
 import { hasSecrets, type OwnView } from "../../protocol/View.ts"
 import { fitsExactly } from "../data/ClientValues.ts"
-import { isEqual } from "../data/StateHash.ts"
+import { isSameInOrder } from "../data/Same.ts"
 import type { AnyRules } from "./Rules.ts"
 import type { Claim } from "./SeatTokens.ts"
 import { turnIn, waitsFor } from "./Turns.ts"
@@ -75,7 +75,7 @@ export const viewer = (
     if (last?.own.seat === seat && last.state.game === state.game && last.state.match === state.match) return known
     try {
       const view = compute(state, seat)
-      return isEqual(view, known) ? known : view
+      return isSameInOrder(view, known) ? known : view
     } catch (thrown) {
       threw(state.room, thrown)
       return null

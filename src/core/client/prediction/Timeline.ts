@@ -4,7 +4,7 @@
  */
 import type { SeatId } from "../../../protocol/Ids.ts"
 import type { RoomView } from "../../../protocol/View.ts"
-import { isSame } from "../../data/Same.ts"
+import { isSameInOrder } from "../../data/Same.ts"
 import { eventOf } from "../../room/Announcing.ts"
 import { callOn } from "../../room/Applying.ts"
 import type { PredictedRules } from "../../room/PredictedRules.ts"
@@ -41,7 +41,7 @@ export class Timeline {
     const at = clock - (this.ticks[0]?.clock ?? 0)
     const predicted = this.ticks[at]
     const isLast = ended || (match !== null && match.stage !== "playing")
-    const isRight = predicted !== undefined && isSame(predicted.state, state)
+    const isRight = predicted !== undefined && isSameInOrder(predicted.state, state)
     this.ticks = [
       { clock, state, moves: [], events: [], isLast },
       ...isRight && !isLast ? this.ticks.slice(at + 1) : []

@@ -6,7 +6,7 @@ import type { SeatId } from "../../../protocol/Ids.ts"
 import { gameViewOf, hasSecrets, ownViewOf, type SharedView, sharedViewOf } from "../../../protocol/View.ts"
 import { BitWriter, readAll, Unreadable } from "../../data/codec/Bits.ts"
 import { type Codec, compile } from "../../data/codec/Codec.ts"
-import { isSame } from "../../data/Same.ts"
+import { isSameInOrder } from "../../data/Same.ts"
 import { hash } from "../../data/StateHash.ts"
 import { callOn } from "../../room/Applying.ts"
 import { type PredictedRules, predicts } from "../../room/PredictedRules.ts"
@@ -157,7 +157,11 @@ const stateCodec = (game: Viewed & PredictedRules): ViewCodec => {
   const packed = (view: SharedView): SharedView => ({ ...view, game: view.state })
   const unpacked = (view: SharedView, base?: SharedView): SharedView => {
     const shown = game.view(view.game) ?? (view.options && game.lobbyView?.(view.options)) ?? null
-    return { ...view, game: base !== undefined && isSame(base.game, shown) ? base.game : shown, state: view.game }
+    return {
+      ...view,
+      game: base !== undefined && isSameInOrder(base.game, shown) ? base.game : shown,
+      state: view.game
+    }
   }
   const forRoom = (): ViewCodec => {
     const stream = new StateStream(game, views, calls)

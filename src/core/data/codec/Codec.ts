@@ -32,7 +32,7 @@ const tools: CodecTools = {
 /**
  * Compiles a codec. Do this once per schema, since it costs as much as a few hundred messages. An exact codec is for
  * values that rules compute with: it rounds nothing, and keeps the sign of zero and the order of a record's keys.
- * Only the codec of a view, which is never stored, may follow the outline of a foreign schema.
+ * The codec of a view keeps that order too. It is never stored, so it may follow the outline of a foreign schema.
  */
 export const compile = <A, I>(schema: Schema.Schema<A, I>, options: CodecOptions = {}): Codec<A> =>
   compileWith(tools, schema.ast, options)

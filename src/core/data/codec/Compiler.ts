@@ -203,7 +203,7 @@ const structOrRecord = (ast: SchemaAST.TypeLiteral, within: Within): Part => {
   if (entries !== undefined) {
     if (fields.length > 0 || others.length > 0) return foreign(ast, within.tools)
     const isKey = entries.parameter._tag === "StringKeyword" ? () => true : within.tools.guardOf(entries.parameter)
-    return record(isKey, partOf(entries.type, within), within.isExact, within.tools)
+    return record(isKey, partOf(entries.type, within), within.isExact || within.isView, within.tools)
   }
   // Symbol keys and names inherited from `Object.prototype` cannot be handled as ordinary fields.
   const isOrdinary = fields.every(({ name }) => typeof name === "string" && !(name in {}))

@@ -20,7 +20,9 @@ export const prediction: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "replacing the state for prediction with each view",
-    edits: [edit("core/client/session/ViewCodec.ts", "state: view.game }", "state: base?.state ?? view.game }")],
+    edits: [
+      edit("core/client/session/ViewCodec.ts", "      state: view.game", "      state: base?.state ?? view.game")
+    ],
     scenario: lossy,
     caughtBy: /^exact: .*\/state\//
   }

@@ -22,6 +22,7 @@ import type { BotLevel, Cluster, Ping } from "../../protocol/Session.ts"
 import { type Clock, repeat } from "../webrtc/Clock.ts"
 import { ClientError } from "./ClientError.ts"
 import { Connection, type ConnectionEvents } from "./Connection.ts"
+import { DoubleClicks } from "./DoubleClicks.ts"
 import { Play, type Played } from "./Play.ts"
 import { SignIn, type SignInEvents, type Token } from "./SignIn.ts"
 import { randomToken } from "./TabStore.ts"
@@ -80,6 +81,7 @@ export class Client {
   private restedUntilMs = -Infinity
   private readonly actions = new Map<number, (error: ClientError | null) => void>()
   private lastAction = 0
+  private readonly doubleClicks = new DoubleClicks(() => this.clock.nowMs())
   private readonly outputs: Array<Session.Output> = []
   private isHandling = false
   /** The subscription in which the node last granted the seat. */
@@ -150,6 +152,7 @@ export class Client {
   }
 
   close(): void {
+    this.doubleClicks.stop()
     this.isRunning = false
     this.rest(false)
     this.stopPings()
@@ -225,7 +228,8 @@ export class Client {
     const result = this.nextResult()
     const bytesMax = this.schemas.actionBytesMax ?? this.rules.actionBytesMax
     const checks = { problemOf: this.problemsBy(this.schemas.Action), bytesMax }
-    this.put({ _tag: "action", id: this.lastAction, action, checks })
+    const seen = this.doubleClicks.seenBy(move, this.session.views.shown?.view.seq)
+    this.put({ _tag: "action", id: this.lastAction, action, checks, ...seen !== undefined && { seen } })
     return result
   }
 

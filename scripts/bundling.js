@@ -27,7 +27,7 @@ export const directImports = {
 
 /** @param {string} path a module's path, relative to the project */
 const packageOf = (path) =>
-  path.endsWith("core/host/players/OpenSkill.ts") ?
+  path.endsWith("core/room/results/OpenSkill.ts") ?
     ["openskill", "ramda", "sort-unwind"].map((name) => `node_modules/${name}`) :
     /.*node_modules\/(?:@[^/]+\/)?[^/]+/
       .exec(path.endsWith("core/network/noise/Library.ts") ? "node_modules/noise-handshake" : path) ?? []

@@ -12,7 +12,7 @@ export default game({
       if (state.sticks === 0) ctx.end({ winner: ctx.seat })
       else ctx.endTurn()
     }),
-    resign: outOfTurn((_state, ctx) => ctx.remove(ctx.seat)),
+    resign: outOfTurn((_state, ctx) => ctx.resign()),
     say: moveForEveryone(Schema.String.pipe(Schema.maxLength(200)), (state, text, ctx) => {
       state.chat = [...state.chat.slice(-19), `${ctx.name}: ${text}`]
     })

@@ -24,7 +24,7 @@ export type {
   SetupContext,
   TimerContext
 } from "../games/form/Context.ts"
-export type { MatchEnd, PredictionOptions, Standing } from "../games/form/Form.ts"
+export type { MatchEnd, PredictionOptions, ResultPlayer, Standing } from "../games/form/Form.ts"
 export { game } from "../games/form/Game.ts"
 export { keepsDate, move, moveForEveryone, outOfTurn, timer, withoutDraft } from "../games/form/Marks.ts"
 export {

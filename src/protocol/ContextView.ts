@@ -1,7 +1,7 @@
 import { Schema } from "effect"
 import { Count, SeatId } from "./Ids.ts"
-import { MatchEnd } from "./Match.ts"
 import { optional } from "./Optional.ts"
+import { ShownResult } from "./Results.ts"
 
 /** What clients see of the context of a game's rules. */
 export const ContextView = Schema.Struct({
@@ -9,7 +9,8 @@ export const ContextView = Schema.Struct({
   timers: Schema.Array(Schema.Struct({
     name: Schema.String,
     key: Schema.Union(Schema.Null, Schema.Number, Schema.String),
-    dueTick: Count
+    dueTick: Count,
+    keepsDate: optional(Schema.Literal(true))
   })),
   /** `seats` are those who may move, or null if that is hidden. `dueTick` is null without a time limit. */
   turn: optional(Schema.Struct({ seats: Schema.NullOr(Schema.Array(SeatId)), dueTick: Schema.NullOr(Count) })),
@@ -21,7 +22,7 @@ export const ContextView = Schema.Struct({
     isRated: Schema.Boolean,
     teams: Schema.Record({ key: Schema.String, value: Count })
   })),
-  result: Schema.NullOr(MatchEnd),
+  result: Schema.NullOr(ShownResult),
   lobby: Schema.Unknown
 })
 export type ContextView = typeof ContextView.Type

@@ -27,13 +27,14 @@ import { LineageEntry } from "./Lineage.ts"
 import { Act, Match, RoomOptions } from "./Match.ts"
 import { bannedMax, BarredEarlier, Measure, Moderation } from "./Moderation.ts"
 import { optional } from "./Optional.ts"
-import { MatchResult, Outbox, salt, Settlement } from "./Outbox.ts"
+import { Outbox, salt, Settlement } from "./Outbox.ts"
 import { Pause, Placement } from "./Placement.ts"
 import { bytesUpTo } from "./PlainData.ts"
 import { MatchStart, Team } from "./Players.ts"
 import { Lineup, Queue } from "./Queue.ts"
 import { MatchRequest, OpenRooms } from "./QuickMatch.ts"
 import { ReignCause, ReignRef } from "./Reign.ts"
+import { Leavers, MatchResult, StoredResult } from "./Results.ts"
 import { Outages, RoomTime } from "./RoomTime.ts"
 import { RulesId, Stranded, Undo } from "./RulesId.ts"
 import { CurrentToken } from "./SeatTokens.ts"
@@ -61,6 +62,14 @@ const marksPlay = optional(Schema.Literal(true))
 const rules = optional(RulesId)
 /** The host's date, in milliseconds since 1970. Set for rules with a context. Missing in logs that 0.6.0 or earlier wrote. */
 const dateMs = optional(Count)
+/** See `currentEdition`. Missing in logs that 0.7.0 or earlier wrote. */
+const edition = optional(Count)
+
+/**
+ * The version of what hostless itself does around a game's rules. A host logs it in its first event, and the entries before that
+ * keep their results. Edition 1 brings results with places, the order of play, and points that forget their past.
+ */
+export const currentEdition = 1
 
 /**
  * Why a room ended while it still had players.
@@ -117,7 +126,8 @@ export const Opened = Schema.TaggedStruct("opened", {
   isTried,
   marksPlay,
   rules,
-  dateMs
+  dateMs,
+  edition
 })
 
 /** A new host orders the log from here on. It is the first event of every reign except the one that opened the room. */
@@ -130,7 +140,8 @@ export const Reigned = Schema.TaggedStruct("reigned", {
   isTried,
   marksPlay,
   rules,
-  dateMs
+  dateMs,
+  edition
 })
 
 /** A player took a new seat. */
@@ -235,7 +246,7 @@ const Removed = Schema.TaggedStruct("removed", {
 })
 
 /** The backend has ended the match. */
-const Finished = Schema.TaggedStruct("finished", { ...numbered, call: Count, result: MatchResult })
+const Finished = Schema.TaggedStruct("finished", { ...numbered, call: Count, result: StoredResult })
 
 /** A player has given up a game whose rules have failed, and a new one begins in the same room. */
 const Restarted = Schema.TaggedStruct("restarted", { ...numbered, atMs: Count })
@@ -433,6 +444,11 @@ export const RoomSnapshot = Schema.Struct({
   lineup: optional(Lineup),
   /** Set once the players' records have been loaded for a match. */
   start: optional(MatchStart),
+  /** Set from the start of a match until its result is made. */
+  leavers: optional(Leavers),
+  /** Set from the end of a match until the next one begins. */
+  result: optional(MatchResult),
+  edition,
   /** Set if the game has a lifetime or deadlines. */
   time: optional(RoomTime),
   /** The last date in the log, and the tick at which it was logged. A room without `time` counts its date from there. */

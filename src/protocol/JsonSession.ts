@@ -8,6 +8,7 @@ import { Clock, Count, Epoch, RoomId, Seq } from "./Ids.ts"
 import { tokenLengthMax } from "./Limits.ts"
 import { RoomOptions, Stage } from "./Match.ts"
 import { optional } from "./Optional.ts"
+import { Exit } from "./Results.ts"
 import { Grant } from "./SeatTokens.ts"
 import { BotLevel } from "./SessionRequests.ts"
 import { StoredPosition } from "./StoredPosition.ts"
@@ -106,7 +107,24 @@ const State = Schema.Struct({
   options: RoomOptions,
   lobby: Value,
   result: Schema.NullOr(
-    Schema.Struct({ winner: Schema.NullOr(Schema.Int), winners: optional(Seats), data: optional(Value) })
+    Schema.Struct({
+      winner: Schema.NullOr(Schema.Int),
+      winners: Seats,
+      data: optional(Value),
+      rated: Schema.Boolean,
+      voided: Schema.Boolean,
+      players: Schema.Array(Schema.Struct({
+        seat: Schema.Int,
+        name: Schema.String,
+        bot: Schema.Boolean,
+        team: optional(Schema.Int),
+        place: Schema.Int,
+        score: Schema.NullOr(Schema.JsonNumber),
+        exit: Schema.NullOr(Exit),
+        left: Schema.Boolean,
+        ratingChange: Schema.NullOr(Schema.Int)
+      }))
+    })
   ),
   turn: optional(Schema.NullOr(
     Schema.Struct({ seats: Schema.NullOr(Seats), mine: Schema.Boolean, msLeft: Schema.NullOr(Schema.Int) })

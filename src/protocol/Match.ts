@@ -56,7 +56,7 @@ export type Match = typeof Match.Type
 export const MatchView = Match.omit("held")
 export type MatchView = typeof MatchView.Type
 
-/** How a match has ended. `winner` is null unless exactly one player has won. `winners` comes with several, or with `data`. */
+/** The winners as rules name them. `winner` is null unless exactly one player has won. `winners` comes with several, or with `data`. */
 export const MatchEnd = Schema.Struct({
   winner: Schema.NullOr(SeatId),
   winners: optional(Seats),

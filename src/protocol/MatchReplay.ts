@@ -10,6 +10,7 @@ import { passesMax, replaysPerPage } from "./Limits.ts"
 import { MatchEnd } from "./Match.ts"
 import { optional } from "./Optional.ts"
 import { bytesUpTo } from "./PlainData.ts"
+import { ShownResult } from "./Results.ts"
 
 const Hex = Schema.String.pipe(Schema.pattern(/^[0-9a-f]{32}$/))
 
@@ -31,7 +32,8 @@ export const ReplayEnding = Schema.Struct({
   tickRate: Count,
   /** In a game with `step`, the ticks between two frames while things move. */
   stride: Count,
-  result: Schema.NullOr(MatchEnd)
+  /** A replay of 0.7.0 has only the winners. */
+  result: Schema.Union(Schema.Null, ShownResult, MatchEnd)
 })
 export type ReplayEnding = typeof ReplayEnding.Type
 

@@ -3,11 +3,10 @@
  * (the transactional outbox pattern).
  */
 import { Schema } from "effect"
-import { Account } from "./Account.ts"
-import { Count, Profile, RoomSecret, SeatId, Seq } from "./Ids.ts"
-import { MatchEnd, RoomOptions } from "./Match.ts"
+import { Count, RoomSecret, Seq } from "./Ids.ts"
 import { optional } from "./Optional.ts"
-import { PlayerId, Stakes, Team } from "./Players.ts"
+import { Stakes } from "./Players.ts"
+import { participant, StoredResult } from "./Results.ts"
 
 /** The hard limit. A room pauses well before it. */
 export const pendingMax = 1_024
@@ -20,32 +19,14 @@ export const salt = optional(Salt)
 /** The salt, a hyphen and the effect's number. */
 export const EffectKey = Schema.String.pipe(Schema.maxLength(64))
 
-const participant = {
-  seat: SeatId,
-  id: Schema.NullOr(Account.fields.id),
-  name: Profile.fields.name,
-  bot: Schema.Boolean,
-  /** Set if the game's queue has teams. */
-  team: optional(Team)
-}
 const upTo = <A, I>(item: Schema.Schema<A, I>) => Schema.Array(item).pipe(Schema.maxItems(pendingMax))
-
-export const MatchResult = Schema.Struct({
-  /** The match's number within its room, from 1. */
-  round: Count,
-  options: Schema.NullOr(RoomOptions),
-  ...MatchEnd.fields,
-  /** Everybody who took part, in the order of their seats. `score` is null for a player without a standing. */
-  players: upTo(Schema.Struct({ ...participant, score: Schema.NullOr(Schema.Number), left: Schema.Boolean }))
-})
-export type MatchResult = typeof MatchResult.Type
 
 /** `seq` is the event that produced it, and `round` the match that was being played, or 0. */
 const origin = { key: EffectKey, seq: Seq, round: Count }
 
 export const Pending = Schema.Union(
   Schema.TaggedStruct("effect", { ...origin, effect: Schema.Unknown }),
-  Schema.TaggedStruct("result", { ...origin, result: MatchResult, stakes: optional(Stakes) }),
+  Schema.TaggedStruct("result", { ...origin, result: StoredResult, stakes: optional(Stakes) }),
   /** Asks for the records of the players whose match is about to begin. */
   Schema.TaggedStruct("load", origin)
 )
@@ -57,8 +38,8 @@ export const Outbox = Schema.Struct({
   count: Count,
   /** Oldest first. */
   pending: upTo(Pending),
-  /** The players who have left the running match. They are part of its result. */
-  leavers: upTo(Schema.Struct({ ...participant, player: optional(PlayerId) }))
+  /** Empty once the room has an `edition`, and keeps its own `leavers`. */
+  leavers: upTo(Schema.Struct(participant))
 })
 export type Outbox = typeof Outbox.Type
 

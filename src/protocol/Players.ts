@@ -43,8 +43,8 @@ export const MatchStart = Schema.Struct({ ...start, round: Count })
 export const Stakes = Schema.Struct({
   ...start,
   players: perSeat(Schema.Struct({ seat: SeatId, player: PlayerId })),
-  /** The seats whose players have left, or were replaced by a bot. */
-  forfeits: perSeat(SeatId)
+  /** For a result without places, the seats whose players have left, or were replaced by a bot. */
+  forfeits: optional(perSeat(SeatId))
 })
 export type Stakes = typeof Stakes.Type
 

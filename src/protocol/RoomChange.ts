@@ -47,6 +47,7 @@ export const Erase = Schema.TaggedStruct("erase", { account: Account.fields.id }
 export const End = Schema.TaggedStruct("end", {
   key: ChangeKey,
   winner: optional(Schema.NullOr(PlayerRef)),
+  voided: optional(Schema.Boolean),
   scores: optional(perSeat(Schema.Struct({ player: PlayerRef, score: Schema.JsonNumber })))
 })
 

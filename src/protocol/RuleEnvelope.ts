@@ -37,16 +37,22 @@ export type Timer = typeof Timer.Type
 /** The name of the timer that ends a turn. No timer of a game can have it. */
 export const turnTimer = "~turn"
 
-const Turn = Schema.Struct({
+const given = {
   /** The players to whom the turn was given. */
   seats: Schema.Array(Seat),
-  /** Those of them who have neither finished nor left. */
-  waiting: Schema.Array(Seat),
   ms: Schema.NullOr(Schema.Number),
   /** Set if it was given to a list of seats, even of one. */
   isShared: flag,
   /** Set if each client learns only whether it may move. */
-  isHidden: flag,
+  isHidden: flag
+}
+
+const Turn = Schema.Struct({
+  ...given,
+  /** Those of its players who have neither finished nor left. */
+  waiting: Schema.Array(Seat),
+  /** Set in a break: the turn before it, from which the next one follows. */
+  previous: optional(Schema.Struct(given)),
   /** Set from its end until the next turn begins. That outlasts the event only in a game without players. */
   isOver: flag
 })
@@ -70,6 +76,8 @@ const Facts = Schema.Struct({
   offsetMs: Schema.Int,
   /** The date at which the room's time was 0, in milliseconds since 1970. Missing until its log has a date. */
   originMs: added(Schema.Int),
+  /** See `currentEdition`. */
+  edition: added(Count),
   stage: Stage,
   /** The tick at which the countdown ends. */
   startTick: Schema.NullOr(Count),
@@ -85,21 +93,29 @@ const Facts = Schema.Struct({
     options: RoomOptions
   }))
 })
-export type Facts = Omit<typeof Facts.Type, "originMs"> & { readonly originMs?: number | undefined }
+export type Facts = Omit<typeof Facts.Type, "edition" | "originMs"> & {
+  readonly edition?: number | undefined
+  readonly originMs?: number | undefined
+}
 
 const fields = {
   format: Schema.Literal(envelopeFormat),
-  /** The players who have joined the game, in ascending order. */
+  /** The players who have joined the game and are still playing it, in ascending order. */
   seats: Schema.Array(Seat),
+  /** Set in a match with teams: the order of play. It keeps the players who have left, until another joins. */
+  order: added(Schema.Array(Seat)),
+  /** `[seat, place]` for each player whom the rules have finished. */
+  finished: added(Schema.Array(Schema.Tuple(Seat, Count))),
   random: Schema.Struct({ key: Schema.String, drawn: Count }),
   /** In the order in which they fire. The first one is the room's deadline. */
   timers: Schema.Array(Timer),
   result: Schema.NullOr(Schema.Struct({
-    /** Missing until the scores have decided, and in a log without a date. */
+    /** Missing if the rules have named none. Between a log's first date and its first edition, the scores then fill it in. */
     winner: optional(Schema.NullOr(Seat)),
     /** Set if there are several. */
     winners: added(Schema.Array(Seat)),
     data: added(Schema.Unknown),
+    isVoid: flag,
     scores: Schema.NullOr(Schema.Record({ key: Schema.String, value: Schema.Number }))
   })),
   /** Set in a game with `turns`, from `setup` until its end. */

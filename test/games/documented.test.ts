@@ -45,7 +45,7 @@ test.each([["Pig", pig], ["Sticks", Sticks]] as const)(
     room.leave(1)
     expect(room.turn).toEqual([2])
     room.leave(2)
-    expect(room.result).toEqual({ winner: 3 })
+    expect(room.result).toMatchObject({ winners: [3] })
     room.leave(3)
   }
 )
@@ -56,12 +56,12 @@ test("simultaneous picks stay secret, and the round ends with the last pick or t
     picks.forEach((pick, at) => room.moves(at + 1).pick(pick))
     return room
   }
-  expect(picked(1, 1, 5).result).toEqual({ winner: 3 })
-  expect(picked(1, 1, 1).result).toEqual({ winner: null })
+  expect(picked(1, 1, 5).result).toMatchObject({ winners: [3] })
+  expect(picked(1, 1, 1).result).toMatchObject({ winners: [] })
   const room = picked(4, 2)
   expect([room.view, room.turn, room.privateView(1), room.result]).toEqual([{}, [3], { pick: 4 }, null])
   room.sleep(15_000)
-  expect(room.result).toEqual({ winner: 2 })
+  expect(room.result).toMatchObject({ winners: [2] })
 })
 
 test.each([WithEffect, WithZod, WithValibot])("schema library %# enforces the same bounds", (given) => {
@@ -89,7 +89,7 @@ test("the port from boardgame.io hides the pile, and ends with the gold", () => 
   room.state.pile = ["sand", "sand", "gold"]
   room.moves(1).dig(2)
   room.moves(2).dig(1)
-  expect(room.result).toEqual({ winner: 2 })
+  expect(room.result).toMatchObject({ winners: [2] })
 })
 
 test("a runner keeps running, and collects the coin", () => {
@@ -143,7 +143,7 @@ test("a chess player who runs out of bought days loses", () => {
   room.sleep(3.5 * day)
   expect(room.result).toBeNull()
   room.sleep(day)
-  expect(room.result).toEqual({ winner: 1 })
+  expect(room.result).toMatchObject({ winners: [1] })
 })
 
 test("commands and answers change the state", () => {

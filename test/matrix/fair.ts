@@ -181,7 +181,7 @@ export const everywhere = {
       assert.equal(await early, "late: The move was made before this match began.", "stale: a false start has counted")
       await until(world, "the match has not begun", () => bo!.match!.stage === "playing")
       await bo!.moves.win!()
-      assert.deepEqual(bo!.result, { winner: 2 })
+      assert.deepEqual(bo!.result?.winners, [2])
     }),
 
   "a crash of all servers neither charges a turn nor refills it": outage("kill"),
@@ -208,7 +208,7 @@ export const everywhere = {
       assert.equal(bo!.result, null)
       running.close("Ada")
       await until(world, "Ada has not forfeited", () => bo!.result !== null, 180_000)
-      assert.deepEqual(bo!.result, { winner: 2 })
+      assert.deepEqual(bo!.result?.winners, [2])
     }),
 
   "nobody forfeits to an opponent who is away too": (way) =>
@@ -225,7 +225,7 @@ export const everywhere = {
       assert.equal((await running.join("Bo")).seat, 2, "forfeited: Bo had no time to reconnect")
       running.close("Ada", "Bo")
       await until(world, "the match has not ended", () => watcher.result !== null, 180_000)
-      assert.deepEqual(watcher.result, { winner: null }, "forfeited: nobody has returned")
+      assert.deepEqual(watcher.result?.winners, [], "forfeited: nobody has returned")
     }),
 
   "a start waits for a player who reloads, but not for long": (way) =>
@@ -289,7 +289,7 @@ export const everywhere = {
       await running.settle()
       ada!.leave()
       await until(world, "Ada has not left", () => bo!.players.length === 2)
-      assert.deepEqual(bo!.result, { winner: null, winners: [1, 3], data: { team: "red" } }, "changed: the result")
+      assert.deepEqual([bo!.result?.winners, bo!.result?.data], [[1, 3], { team: "red" }], "changed: the result")
     })
   },
 

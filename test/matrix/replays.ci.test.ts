@@ -167,7 +167,7 @@ describe("who may watch", () => {
       assert.match(await failureOf(watch(running, "Ada", early)), /^locked: This match has not ended/)
       const id = await finish(world, ada, bo)
       await world.sleep(100)
-      assert.deepEqual(eve.result, { winner: 1 })
+      assert.deepEqual(eve.result?.winners, [1])
       assert.match(await failureOf(watch(running, "Eve", id)), /^locked: Only the players/)
       assert.match(await failureOf(watch(running, "Bo", id, { seat: 1 })), /^locked: You may not watch from seat 1/)
       assert.match(await failureOf(watch(running, "Bo", "0".repeat(32))), /^no-room: There is no such replay/)
@@ -234,7 +234,7 @@ describe("who may watch", () => {
       const [ada] = await begin(running, world)
       await ada.moves.finish()
       await world.sleep(200)
-      assert.deepEqual(ada.result, { winner: 1 })
+      assert.deepEqual(ada.result?.winners, [1])
       assert.match(
         await failureOf(watch(running, "Ada", "0".repeat(32))),
         /^invalid: Replays need a server with a storage/

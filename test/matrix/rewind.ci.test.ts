@@ -2,7 +2,7 @@
 import assert from "node:assert/strict"
 import { describe, it } from "vitest"
 import { z } from "zod"
-import Shooter, { pointsOf, radius } from "../../docs/examples/shooter/game.ts"
+import Respawning, { pointsOf, radius } from "../../docs/examples/shooter/game.ts"
 import { type GameRoom, simulateNetwork } from "../../src/browser/client/index.ts"
 import { game, move } from "../../src/entries/games.ts"
 import type { World } from "../layers/tab/evenings/World.ts"
@@ -10,6 +10,14 @@ import { slow } from "../setup/slow.ts"
 import { failureOf } from "./guests.ts"
 import type { Running } from "./harness/Running.ts"
 import { story } from "./ways.ts"
+
+/** Its targets never respawn, so every shot counts. */
+const Shooter = game({
+  ...Respawning.definition,
+  join: (state: Record<number, object>, { seat }: { seat: number }) => {
+    state[seat] = { x: 300, y: 50 + 50 * seat, heading: 0, health: 1_000, hits: 0 }
+  }
+} as never) as typeof Respawning
 
 type Page = GameRoom<typeof Shooter>
 

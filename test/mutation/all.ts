@@ -39,6 +39,7 @@ import { mutants as kept } from "../matrix/kept/mutants.ts"
 import { mutants as ledger } from "../matrix/mutants.ts"
 import { mutants as near } from "../matrix/near/mutants.ts"
 import { mutants as players } from "../matrix/players/mutants.ts"
+import { mutants as results } from "../matrix/results/mutants.ts"
 import { mutants as savedMatches } from "../matrix/savedMatchMutants.ts"
 import { mutants as searches } from "../matrix/searches/mutants.ts"
 import { mutants as seats } from "../matrix/seatMutants.ts"
@@ -84,6 +85,7 @@ const suites = {
   isolated,
   searches,
   players,
+  results,
   seats,
   pages,
   absences,

@@ -38,6 +38,7 @@ import { play as isolated } from "../matrix/isolated.ts"
 import { tell as kept } from "../matrix/kept/stories.ts"
 import { play as near } from "../matrix/near/stories.ts"
 import { play as players } from "../matrix/players/stories.ts"
+import { play as results } from "../matrix/results/pairs.ts"
 import { play as savedMatches } from "../matrix/savedMatches.ts"
 import { play as searches } from "../matrix/searches/stories.ts"
 import { play as seats } from "../matrix/seats.ts"
@@ -94,6 +95,7 @@ const plays: Readonly<Record<Suite, Play<never>>> = {
   isolated,
   searches,
   players,
+  results,
   seats,
   pages,
   absences,

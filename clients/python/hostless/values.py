@@ -26,13 +26,31 @@ class Timer(TypedDict):
     msLeft: int
 
 
-class TeamResult(TypedDict, total=False):
-    winners: list[int]
+class TeamPlayer(TypedDict, total=False):
+    team: int
+
+
+class ResultPlayer(TeamPlayer):
+    seat: int
+    name: str
+    bot: bool
+    place: int
+    score: float | None
+    exit: Literal["finished", "resigned", "left", "replaced"] | None
+    left: bool
+    ratingChange: int | None
+
+
+class ResultData(TypedDict, total=False):
     data: Any
 
 
-class Result(TeamResult):
+class Result(ResultData):
     winner: int | None
+    winners: list[int]
+    rated: bool
+    voided: bool
+    players: list[ResultPlayer]
 
 
 class Turn(TypedDict):

@@ -15,5 +15,5 @@ test("banking 30 points wins", () => {
   const room = testRoom(game, { players: ["Ada", "Bo"] })
   room.state.pot = 30
   room.moves(1).bank()
-  expect(room.result).toEqual({ winner: 1 })
+  expect(room.result?.winner).toBe(1)
 })

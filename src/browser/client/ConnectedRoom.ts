@@ -636,8 +636,8 @@ export class ConnectedRoom implements Room {
         link: withRoom(gameLinkOf(client, this.opening), this.shown.view.room),
         tab: tab?.node
       }
-      this.countdowns.see(this.shown, client.session.fault?.kind === "suspended")
       const confirmed = stateOf(before, client, this.shown, circumstances)
+      this.countdowns.see(this.shown, confirmed.connection.status)
       const predicted = this.optimism?.views(
         this.shown,
         client.session.actions,

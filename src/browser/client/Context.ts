@@ -5,7 +5,7 @@ import { isOpen } from "../../core/room/Match.ts"
 import type { MatchEnd } from "../../games/form/Form.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { ClientError } from "./ClientError.ts"
-import type { Room, RoomState } from "./Room.ts"
+import type { ConnectionState, Room, RoomState } from "./Room.ts"
 
 /** Whose turn it is. */
 export interface Turn {
@@ -33,7 +33,7 @@ export interface ContextState<G extends AnyGame> {
 export interface ContextRoom<G extends AnyGame> extends ContextState<G> {
   /**
    * The milliseconds until this timer is due, or without a name until the turn ends. Null if it is not running. It counts down
-   * between views.
+   * between views. Unless `connection.status` is `connected` it holds its value, except for a timer with `keepsDate`.
    * @throws ClientError unless the game's `shownTimers` has the name.
    */
   timeLeft(timer?: G["~types"]["timer"], key?: string | number | null): number | null
@@ -45,26 +45,26 @@ export type GameRoom<G extends AnyGame = AnyGame> = ContextRoom<G> & Room<G>
 
 /** Counts the shown timers down from the last view. An idle room sends none for a long time. */
 export class Countdowns {
-  private last: { readonly view: ReceivedView["view"]; readonly atMs: number } | null = null
-  /** No time passes in a suspended room. */
-  private stoppedAtMs: number | null = null
+  /** `heldMs` is how long the timers have waited since the view, up to `heldSinceMs`. */
+  private last: { readonly view: ReceivedView["view"]; readonly atMs: number; heldMs: number } | null = null
+  private heldSinceMs: number | null = null
+  private isSuspended = false
 
   constructor(private readonly game: AnyGame | undefined, private readonly nowMs: () => number) {}
 
-  see({ view }: ReceivedView, isSuspended: boolean): void {
-    const { stoppedAtMs } = this
-    this.stoppedAtMs = isSuspended ? stoppedAtMs ?? this.nowMs() : null
-    const stoppedMs = stoppedAtMs === null || isSuspended ? 0 : this.nowMs() - stoppedAtMs
-    const last = this.last && { ...this.last, atMs: Math.min(this.nowMs(), this.last.atMs + stoppedMs) }
-    this.last = {
-      view,
-      atMs: last?.view.clock === view.clock && last.view.room === view.room ? last.atMs : this.nowMs()
-    }
+  /** No time passes in a suspended room. A client that is out of touch cannot know, since an outage postpones most timers. */
+  see({ view }: ReceivedView, status: ConnectionState["status"]): void {
+    const { heldSinceMs, last } = this
+    const nowMs = this.nowMs()
+    if (last?.view.clock !== view.clock || last.view.room !== view.room) this.last = { view, atMs: nowMs, heldMs: 0 }
+    else this.last = { view, atMs: last.atMs, heldMs: last.heldMs + nowMs - (heldSinceMs ?? nowMs) }
+    this.heldSinceMs = status === "connected" ? null : nowMs
+    this.isSuspended = status === "suspended"
   }
 
   /** For a replay, whose clock jumps. */
   seeAt({ view }: ReceivedView, atMs: number): void {
-    this.last = { view, atMs }
+    this.last = { view, atMs, heldMs: 0 }
   }
 
   timeLeft(name?: string, key: unknown = null): number | null {
@@ -73,13 +73,15 @@ export class Countdowns {
       throw new ClientError("invalid", `The game's shownTimers do not include ${JSON.stringify(name)}.`)
     }
     const context = last?.view.context
-    const dueTick = (name === undefined ? context?.turn : context?.timers.find((one) => isTimer(one, name, key)))
-      ?.dueTick
+    const timer = name === undefined ? undefined : context?.timers.find((one) => isTimer(one, name, key))
+    const dueTick = (name === undefined ? context?.turn : timer)?.dueTick
     if (last === null || game === undefined || dueTick == null) return null
     const { clock, match } = last.view
     const fromTick = match?.stage === "countdown" ? match.until ?? clock : clock
     const isRunning = match === null || match.stage === "playing" || isOpen(match)
-    const passedMs = isRunning ? Math.max(0, (this.stoppedAtMs ?? this.nowMs()) - last.atMs) : 0
+    const keepsDate = timer?.keepsDate === true && !this.isSuspended
+    const untilMs = keepsDate ? this.nowMs() : (this.heldSinceMs ?? this.nowMs()) - last.heldMs
+    const passedMs = isRunning ? Math.max(0, untilMs - last.atMs) : 0
     return Math.max(0, Math.round((dueTick - fromTick) * 1_000 / game.tickRate - passedMs))
   }
 }

@@ -13,7 +13,7 @@ export type { PredictionMeasures } from "../../core/client/prediction/Predictor.
 export type { Download } from "../../core/client/session/PieceReader.ts"
 export type { Point, Points } from "../../core/client/smoothing/Smoothing.ts"
 export type { Explanation } from "../../core/diagnosis/Explain.ts"
-export type { MatchEnd } from "../../games/form/Form.ts"
+export type { MatchEnd, ResultPlayer } from "../../games/form/Form.ts"
 export type { Leaderboard, LeaderboardEntry } from "../../protocol/Leaderboard.ts"
 export type { RecordingInfo, RecordingOptions } from "../../protocol/RecordingInfo.ts"
 export type { PeerRoute, RoutesStatus } from "../../protocol/Routes.ts"

@@ -1,4 +1,5 @@
 /** Lists a player's past matches. */
+import { withPlaces } from "../../core/room/results/Winners.ts"
 import type { MatchEnd } from "../../games/form/Form.ts"
 import { replaysPerPage } from "../../protocol/Limits.ts"
 import { type Clock, systemClock } from "../webrtc/Clock.ts"
@@ -68,7 +69,7 @@ export const listReplaysIn = async (options: ListReplaysOptions, clock: Clock): 
           id,
           seat: ownSeat!,
           players,
-          result,
+          result: result && withPlaces(result, players),
           durationMs: durationMsOf(info),
           version,
           endedAtMs,

@@ -9,9 +9,9 @@ import { refusalOf } from "./Moderation.ts"
 import { isInLineup } from "./queue/Lineups.ts"
 
 /** Whether the account has given up a seat in the running match, whose secrets it has seen. */
-const hasLeft = ({ former, match, outbox }: RoomState, id: string): boolean =>
+const hasLeft = ({ former, leavers, match }: RoomState, id: string): boolean =>
   former?.ids.includes(id) === true &&
-  (match === null || (isOn(match) && (outbox?.leavers.some((one) => one.id === id) ?? true)))
+  (match === null || (isOn(match) && (leavers?.some((one) => one.id === id) ?? true)))
 
 /** The aliases' seats that the account may take over. It plays only one seat of a match. */
 export const seatsOf = (state: RoomState, id: string, aliases: ReadonlyArray<string>): ReadonlyArray<SeatRecord> =>

@@ -2,8 +2,8 @@
 import { noNode } from "../../protocol/BackendRecord.ts"
 import { type EventOf, RoomSnapshot, type RoomSnapshot as RoomState } from "../../protocol/Event.ts"
 import type { SeatId } from "../../protocol/Ids.ts"
-import type { Outbox as StoredOutbox } from "../../protocol/Outbox.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
+import type { StoredResult } from "../../protocol/Results.ts"
 import { storedReason } from "./Actions.ts"
 import { forgotten } from "./Announcing.ts"
 import { afterCall, type Applying, callIn, withResult } from "./Applying.ts"
@@ -14,6 +14,9 @@ import { isEnvelope } from "./context/OwnState.ts"
 import * as Match from "./Match.ts"
 import * as Outbox from "./Outbox.ts"
 import * as Players from "./Players.ts"
+import * as EarlierResults from "./results/EarlierResults.ts"
+import * as Results from "./results/Results.ts"
+import { endOf, winnersOf } from "./results/Winners.ts"
 import type { AnyRules } from "./Rules.ts"
 import { hasRecords } from "./Stakes.ts"
 
@@ -27,15 +30,24 @@ interface Named {
   readonly name: string
 }
 
-const outboxWithout = (outbox: StoredOutbox, id: string): StoredOutbox => {
+const resultsWithout = ({ leavers, outbox, result }: RoomState, id: string): Partial<RoomState> => {
   const anonymous = <Player extends Named>(player: Player): Player =>
     player.id === id ? { ...player, id: null, name: placeholderName(player.seat) } : player
+  const without = <Result extends StoredResult>(one: Result): Result => ({
+    ...one,
+    players: one.players.map(anonymous)
+  })
+  const { data: _, ...shown } = result ?? {}
   return {
-    ...outbox,
-    leavers: outbox.leavers.map(anonymous),
-    pending: outbox.pending.map((one) =>
-      one._tag === "result" ? { ...one, result: { ...one.result, players: one.result.players.map(anonymous) } } : one
-    )
+    ...leavers && { leavers: leavers.map(anonymous) },
+    ...result && { result: without(shown as typeof result) },
+    ...outbox && {
+      outbox: {
+        ...outbox,
+        leavers: outbox.leavers.map(anonymous),
+        pending: outbox.pending.map((one) => one._tag === "result" ? { ...one, result: without(one.result) } : one)
+      }
+    }
   }
 }
 
@@ -47,7 +59,7 @@ const withoutResultData = (game: unknown): unknown => {
 
 /** Events, the data of a result, reasons for refusals and copies of earlier states may all quote the account. */
 const recordsWithout = (rules: AnyRules, { retried: _, ...state }: RoomState, id: string): RoomState => {
-  const { former, moderation, outbox, receipts, undo } = state
+  const { former, moderation, receipts, undo } = state
   const kept = receipts?.kept.map((receipt) => ({
     ...receipt,
     refusals: receipt.refusals.map(([index]) => [index, "The move was refused."] as const)
@@ -58,7 +70,7 @@ const recordsWithout = (rules: AnyRules, { retried: _, ...state }: RoomState, id
     game: withoutResultData(state.game),
     ...former && { former: { ...former, ids: former.ids.filter((other) => other !== id) } },
     ...moderation && { moderation: { ...moderation, last: null } },
-    ...outbox && { outbox: outboxWithout(outbox, id) },
+    ...resultsWithout(state, id),
     ...receipts && kept && { receipts: { ...receipts, kept } },
     ...undo && { undo: { ...undo, points: [] } }
   }
@@ -108,13 +120,14 @@ const readSnapshot = /* @__PURE__ */ bodyReader(RoomSnapshot)
  * event. Waiting effects keep their keys, and later ones get the new salt.
  */
 export const imported = (rules: AnyRules, empty: RoomState, bytes: Uint8Array): Applying => {
-  const stored = readSnapshot(bytes)
-  if (stored === null) throw new TypeError("The imported room cannot be decoded.")
+  const read = readSnapshot(bytes)
+  if (read === null) throw new TypeError("The imported room cannot be decoded.")
+  const stored = EarlierResults.withEdition(read, empty.edition)
   const { backend, banned, barredAliases, clock, former, game, match, moderation, nextSeat, options, outbox } = stored
-  const { barredEarlier, isParty, lineup, receipts, restarts, secret, start, suspended, time } = stored
+  const { barredEarlier, isParty, leavers, lineup, receipts, restarts, result, secret, start, suspended, time } = stored
   const { seq } = empty
   const state: RoomState = {
-    ...empty,
+    ...Results.reset(empty, false),
     clock,
     game,
     match,
@@ -136,6 +149,8 @@ export const imported = (rules: AnyRules, empty: RoomState, bytes: Uint8Array): 
     ...(isParty && { isParty }),
     ...(lineup && { lineup }),
     ...(start && { start }),
+    ...(leavers && { leavers }),
+    ...(result && { result }),
     ...(moderation && { moderation: { ...moderation, last: null } }),
     ...(outbox && { outbox: { ...outbox, pending: outbox.pending.map((one) => ({ ...one, seq })) } }),
     ...(receipts && { receipts: { kept: receipts.kept.map((one) => ({ ...one, seq })), forgottenUpTo: seq } }),
@@ -168,18 +183,22 @@ export const removed = (rules: AnyRules, before: RoomState, { account, bans, sea
   return seat === null ? state : Players.ruled(rules, state, { _tag: "remove", seat })
 }
 
+/** A game without a lobby that its rules have ended keeps their result. */
+const withBackendResult = (state: RoomState, result: StoredResult): RoomState => {
+  if (state.match === null && Outbox.hasResult(state)) return state
+  if ("rated" in result) return Results.recorded(Outbox.withoutLoad(state), result)
+  return state.match === null && !hasRecords(state) ? state : EarlierResults.queued(Outbox.withoutLoad(state), result)
+}
+
 /** It calls no rule, so that the match of a suspended room can end too. */
 export const finished = (before: RoomState, { call, result }: EventOf<"finished">): RoomState => {
   const { match, time } = before
-  const { options: _o, players: _p, ...end } = result
-  const { round } = end
+  const { data, round } = result
   const state = {
-    ...match === null && (!hasRecords(before) || Outbox.hasResult(before))
-      ? before :
-      Outbox.withResult(Outbox.withoutLoad(before), result),
+    ...withBackendResult(before, result),
     // If the match has not begun, nobody has joined its game.
     match: match && Match.over(Match.isOn(match) ? match : { ...match, round, players: [] }),
     ...(time && { time: { ...time, deadlineMs: null } })
   }
-  return withCall(withRecord(state, { finished: end }), call)
+  return withCall(withRecord(state, { finished: { round, ...endOf(winnersOf(result), data) } }), call)
 }

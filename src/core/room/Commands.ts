@@ -7,6 +7,9 @@ export type Command =
   | { readonly _tag: "emit"; readonly effect: unknown }
   | { readonly _tag: "announce"; readonly event: unknown; readonly to: SeatId | undefined }
   | { readonly _tag: "remove"; readonly seat: SeatId }
+  | { readonly _tag: "resign"; readonly seat: SeatId }
+  /** The match no longer waits for this player. */
+  | { readonly _tag: "finish"; readonly seat: SeatId }
   /** Also takes away the seat that this hash names. */
   | { readonly _tag: "ban"; readonly hash: TokenHash }
   /** The rules have read a spectator's account, so an erasure has to find the room. */

@@ -177,6 +177,10 @@ export const back = (match: Match, seat: SeatId, around: Around): Match =>
     around
   )
 
+/** The match no longer waits for this player. */
+export const excused = (match: Match, seat: SeatId, around: Around): Match =>
+  released({ ...match, awaited: without(match.awaited, seat) }, around)
+
 /** A player joins a match that is under way. */
 export const joined = (match: Match, seat: SeatId): Match => ({ ...match, players: including(match.players, seat) })
 

@@ -12,6 +12,8 @@ import { bodyReader } from "../../protocol/Reading.ts"
 import type { Applying } from "./Applying.ts"
 import * as Outbox from "./Outbox.ts"
 import * as Players from "./Players.ts"
+import { withEdition } from "./results/EarlierResults.ts"
+import * as Results from "./results/Results.ts"
 import type { AnyRules } from "./Rules.ts"
 import { limit } from "./Seats.ts"
 import * as Suspended from "./Suspended.ts"
@@ -46,14 +48,16 @@ const moderationOf = (room: RoomState, { moderation }: RoomState): Pick<RoomStat
 }
 
 const merged = ({ barredEarlier: _b, suspended: _s, ...room }: RoomState, position: RoomState, at: Seq): RoomState => {
-  const { backend, barredEarlier, game, options, outbox, paused, secret, suspended, time } = position
+  const { backend, barredEarlier, game, leavers, options, outbox, paused, result, secret, suspended, time } = position
   const { newcomers, seats } = seatsOf(room, position)
   const away = position.seats.flatMap(({ awaySince, seat }) => awaySince === null ? [] : seat)
   const { absent = away, answers = [] } = paused ?? suspended ?? {}
   const { finished: _f, ...record } = room.backend ?? {}
   const waiting = paused?.waiting ?? Outbox.pendingIn(position)
   return {
-    ...room,
+    ...Results.reset(room, false),
+    ...leavers && { leavers },
+    ...result && { result },
     game,
     options,
     seats,
@@ -74,7 +78,7 @@ const merged = ({ barredEarlier: _b, suspended: _s, ...room }: RoomState, positi
 
 export const placed = (room: RoomState, { at, position, seats: moves }: EventOf<"placed">): RoomState => {
   const seats = moves?.flatMap(([from, seat]) => room.seats.flatMap((one) => one.seat === from ? { ...one, seat } : []))
-  return merged({ ...room, seats: seats ?? room.seats }, decoded(position), at)
+  return merged({ ...room, seats: seats ?? room.seats }, withEdition(decoded(position), room.edition), at)
 }
 
 /** The paused room after an event, or null if the event is applied as usual, which then calls no rule. */

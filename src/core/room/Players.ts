@@ -14,9 +14,11 @@ import type { Command } from "./Commands.ts"
 import { playerOptionsProblem } from "./context/PlayerOptions.ts"
 import * as Match from "./Match.ts"
 import * as Moderation from "./Moderation.ts"
-import * as Outbox from "./Outbox.ts"
 import { mayPause } from "./Pauses.ts"
 import { linedUp, withTeams } from "./queue/Lineups.ts"
+import * as EarlierResults from "./results/EarlierResults.ts"
+import { hasFinished } from "./results/Finishers.ts"
+import * as Results from "./results/Results.ts"
 import type { AnyRules } from "./Rules.ts"
 import { hasJoined } from "./Secrets.ts"
 import { seedOf } from "./Seeds.ts"
@@ -52,8 +54,9 @@ const withMatch = (
 export const joining = (rules: AnyRules, state: Applying, seat: SeatId): Applying =>
   afterCall(rules, state, "join", seat)
 
-const isLate = (rules: AnyRules, { match }: RoomState, seat: SeatId): boolean =>
-  rules.match?.lateJoin === true && match !== null && Match.isOn(match) && !match.players.includes(seat)
+const isLate = (rules: AnyRules, { leavers, match }: RoomState, seat: SeatId): boolean =>
+  rules.match?.lateJoin === true && match !== null && Match.isOn(match) && !match.players.includes(seat) &&
+  leavers?.some((one) => one.seat === seat) !== true
 
 const joiningLate = (rules: AnyRules, state: Applying, seat: SeatId): Applying =>
   joining(rules, withTeams(rules, withMatch(rules, state, (match) => Match.joined(match, seat))), seat)
@@ -123,7 +126,10 @@ export const away = (rules: AnyRules, state: RoomState, seat: SeatId): Applying 
   withMatch(
     rules,
     withPresence(rules, withSeat(state, seat, (record) => ({ ...record, awaySince: state.clock })), "away", seat),
-    (match, context) => Match.away(match, seat, context, mayPause(rules, state, seat))
+    (match, context) =>
+      Match.isOn(match) && hasFinished(state, seat)
+        ? match
+        : Match.away(match, seat, context, mayPause(rules, state, seat))
   )
 
 /** Only a log of an earlier release moves a seat without replacing its token. The first token then counts again. */
@@ -156,15 +162,37 @@ export const back = (rules: AnyRules, state: RoomState, event: EventOf<"back">):
     : withMatch(rules, next, (match, context) => Match.back(match, seat, context))
 }
 
-export const left = (rules: AnyRules, before: Applying, seat: SeatId): Applying => {
-  const state = withFormer(withoutSeat(before, seat), idsOf(before.seats.filter((record) => record.seat === seat)))
-  const seats = state.seats.filter((record) => record.seat !== seat)
-  const plays = state.match === null || (Match.isOn(state.match) && state.match.players.includes(seat))
-  const next = plays
-    ? withResult({ ...Outbox.leaving(state, seat), seats }, callIn(rules, state, "leave", seat))
+const isPlaying = ({ match }: RoomState, seat: SeatId): boolean =>
+  match === null || (Match.isOn(match) && match.players.includes(seat))
+
+/** Takes a player out of the game. The rule `leave` still knows them, and afterwards the room has these `seats`. */
+const withdrawn = (
+  rules: AnyRules,
+  state: Applying,
+  { exit, seat, seats }: { readonly exit: "left" | "resigned"; readonly seat: SeatId } & Pick<RoomState, "seats">
+): Applying => {
+  const noted = (): Applying =>
+    state.edition === undefined ? EarlierResults.leaving(state, seat) : Results.leaving(state, seat, exit)
+  const next = isPlaying(state, seat)
+    ? withResult({ ...noted(), seats }, callIn(rules, state, "leave", seat))
     : { ...state, seats }
   return withMatch(rules, next, (match, context) => Match.left(match, seat, rules.outcome(next.game).over, context))
 }
+
+export const left = (rules: AnyRules, before: Applying, seat: SeatId): Applying => {
+  const gone = before.seats.filter((record) => record.seat === seat)
+  const state = withFormer(withoutSeat(Results.decided(rules, before), seat), idsOf(gone))
+  return withdrawn(rules, state, { exit: "left", seat, seats: state.seats.filter((record) => record.seat !== seat) })
+}
+
+/** The player keeps the seat, and watches the rest of the match. */
+export const resigned = (rules: AnyRules, state: Applying, seat: SeatId): Applying =>
+  isPlaying(state, seat) && !hasFinished(state, seat)
+    ? withdrawn(rules, state, { exit: "resigned", seat, seats: state.seats })
+    : state
+
+export const finished = (rules: AnyRules, state: Applying, seat: SeatId): Applying =>
+  withMatch(rules, state, (match, context) => Match.excused(match, seat, context))
 
 export const substituted = (rules: AnyRules, state: RoomState, seat: SeatId): Applying =>
   withMatch(rules, state, (match, context) => Match.substituted(match, seat, context))
@@ -189,7 +217,7 @@ export const setUp = (rules: AnyRules, state: Applying): Applying => afterCall(r
 
 /** A fresh game for the match that has just been agreed on, with its players. */
 export const begun = (rules: AnyRules, before: Applying): Applying => {
-  const state = withSkills(rules, linedUp(rules, before))
+  const state = withSkills(rules, linedUp(rules, Results.reset(before, true)))
   const game = initialGame(rules, state, state.options, state.match!.round)
   return setUp(rules, { ...state, ...gameBegun(state), game })
 }

@@ -30,6 +30,8 @@ import * as Placement from "./Placement.ts"
 import * as Players from "./Players.ts"
 import * as Queue from "./queue/Queue.ts"
 import * as QuickMatch from "./QuickMatch.ts"
+import * as EarlierResults from "./results/EarlierResults.ts"
+import * as Results from "./results/Results.ts"
 import * as RoomTime from "./RoomTime.ts"
 import type { AnyRules, SeatInput, Transition } from "./Rules.ts"
 import { indexOfSeat } from "./Seats.ts"
@@ -100,8 +102,11 @@ const concluded = (rules: AnyRules, before: RoomState, next: Applying, event: Ev
   if (next.suspended !== undefined || event._tag === "finished") return next
   const done = next.time === undefined ? completed(rules, next) : completedInTime(rules, before, next, event)
   if (done.closing === true) return done
-  return unlessClosed(Outbox.withLoad(rules, before, Outbox.concluded(rules, before, done)))
+  return unlessClosed(Outbox.withLoad(rules, before, withMatchResult(rules, before, done)))
 }
+
+const withMatchResult = (rules: AnyRules, before: RoomState, state: RoomState): RoomState =>
+  state.edition === undefined ? EarlierResults.concluded(rules, before, state) : Results.concluded(rules, state)
 
 const toBeClosed = (state: Applying): Applying => ({ ...state, why: "closed" })
 
@@ -111,7 +116,7 @@ const unlessClosed = (state: RoomState): RoomState =>
 
 const first = (rules: AnyRules, event: EventOf<"opened">, reign: ReignRef): RoomState => {
   const { creation, salt, snapshot } = event
-  const empty = Outbox.salted(opened(rules, event, reign), salt)
+  const empty = Outbox.salted(EarlierResults.withEdition(opened(rules, event, reign), event.edition), salt)
   const fresh = empty.match === null && snapshot === undefined ? Players.setUp(rules, empty) : empty
   const filled = creation
     ? Backend.created(rules, fresh, creation)
@@ -119,7 +124,7 @@ const first = (rules: AnyRules, event: EventOf<"opened">, reign: ReignRef): Room
     ? Backend.imported(rules, empty, snapshot)
     : fresh
   if (filled === empty) return empty
-  const done = Outbox.concluded(rules, filled, completed(rules, filled))
+  const done = withMatchResult(rules, filled, completed(rules, filled))
   return unlessClosed(done.time === undefined ? done : RoomTime.recorded(filled, done, event))
 }
 
@@ -138,7 +143,7 @@ const completedInTime = (rules: AnyRules, before: RoomState, state: Applying, ev
 /** Begins an epoch. It needs no rules. */
 export const reigned = ({ isTried: _t, rules: _r, ...state }: RoomState, event: EventOf<"reigned">): RoomState =>
   Outbox.salted({
-    ...Nonces.recorded(state, event),
+    ...EarlierResults.withEdition(Nonces.recorded(state, event), event.edition),
     // In the logs of 0.4.0, a host counts no pauses.
     ...(state.time && !event.isTried && { time: Pauses.switched(state.time, false) }),
     ...(event.isTried && { isTried: true }),
@@ -286,6 +291,8 @@ const carriedOut = (rules: AnyRules, { commands = [], ...before }: Applying): Ro
     if (command._tag === "options") throw new TypeError("The options can change only in the lobby.")
     if (command._tag === "close") return toBeClosed(state)
     if (command._tag === "alarm" || command._tag === "turn") return state
+    if (command._tag === "resign") return Players.resigned(rules, state, command.seat)
+    if (command._tag === "finish") return Players.finished(rules, state, command.seat)
     if (command._tag === "start") return Players.started(rules, state, command)
     if (command._tag === "announce") return Announcing.announced(rules, state, command)
     if (command._tag === "ban") return Players.banned(rules, state, command.hash)

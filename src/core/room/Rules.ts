@@ -84,10 +84,17 @@ export interface PlayerRules {
   readonly isRated: boolean
 }
 
+/** By seat, or as a list in the order of the players' ranks. */
+export type Scores =
+  | Readonly<Record<string, number>>
+  | ReadonlyArray<{ readonly seat: number; readonly score: number; readonly gamesWon?: number }>
+
 /** The scores and result of a game. `winner` is set while a win is being shown, and `over` once the game has finished. */
 export interface Outcome extends MatchEnd {
   readonly standings: ReadonlyArray<{ readonly seat: SeatId; readonly score: number; readonly gamesWon: number }>
   readonly over: boolean
+  /** As the rules gave them. @internal */
+  readonly scores?: Scores | undefined
 }
 
 /** A spectator who makes a move. `hash` stands for the account, or without one for the client. */

@@ -2,9 +2,10 @@
  * Connects a match with the records of its players. While a start is being agreed on, a `load` waits in the outbox, and the
  * match begins only once its answer is logged. The result then names the players' rows, and carries what was fixed at the start.
  */
-import type { RoomSnapshot as RoomState, SeatRecord } from "../../protocol/Event.ts"
-import type { MatchResult, Pending } from "../../protocol/Outbox.ts"
+import type { RoomSnapshot as RoomState } from "../../protocol/Event.ts"
+import type { Pending } from "../../protocol/Outbox.ts"
 import type { LoadedRecords, Stakes } from "../../protocol/Players.ts"
+import type { Leaver, StoredResult } from "../../protocol/Results.ts"
 import { hasBots } from "./queue/Lineups.ts"
 import type { AnyRules } from "./Rules.ts"
 import { firstSkill } from "./SavedData.ts"
@@ -44,12 +45,15 @@ export const withSkills = <State extends RoomState>(rules: AnyRules, state: Stat
 export const isRated = ({ match, start }: RoomState): boolean =>
   start?.skills !== undefined && start.round === match?.round
 
-/** Null if no player of the result has a record. `before` has the seats from before the event that ended the match. */
-export const stakesOf = (state: RoomState, result: MatchResult, before: ReadonlyArray<SeatRecord>): Stakes | null => {
-  const { match, outbox, restarts = 0, room, seats, seed } = state
+/** Null if no player of the result has a record. `known` has the players' rows by their seats. */
+export const stakesOf = (
+  state: RoomState,
+  result: StoredResult,
+  known: ReadonlyArray<Pick<Leaver, "player" | "seat">>
+): Stakes | null => {
+  const { restarts = 0, room, seed } = state
   const players = result.players.flatMap(({ seat }) => {
-    const player = [...seats, ...before].find((one) => one.seat === seat)?.account?.record?.player ??
-      outbox?.leavers.find((one) => one.seat === seat)?.player
+    const player = known.find((one) => one.seat === seat && one.player !== undefined)?.player
     return player === undefined ? [] : { seat, player }
   })
   if (players.length === 0) return null
@@ -57,7 +61,6 @@ export const stakesOf = (state: RoomState, result: MatchResult, before: Readonly
   return {
     key: start?.key ?? `${room} ${seed} ${restarts} ${result.round}`,
     ...start?.skills && { skills: start.skills },
-    players,
-    forfeits: result.players.flatMap(({ left, seat }) => left || match?.substituted.includes(seat) ? seat : [])
+    players
   }
 }

@@ -12,6 +12,7 @@ import { afterCall, type Applying } from "./Applying.ts"
 import { idsOf, withCall, withFormer } from "./BackendRecord.ts"
 import * as Match from "./Match.ts"
 import * as Players from "./Players.ts"
+import * as Results from "./results/Results.ts"
 import type { AnyRules } from "./Rules.ts"
 import { restartRounds } from "./Seeds.ts"
 import { gameBegun } from "./Turns.ts"
@@ -114,7 +115,7 @@ export const resumed = (rules: AnyRules, before: RoomState, { atMs, repair }: Ev
 /** Gives up the game's state. The players keep their seats in a new game, or in the lobby. */
 export const restarted = (rules: AnyRules, before: RoomState, { atMs }: EventOf<"restarted">): Applying => {
   const leavers = before.suspended?.leavers ?? []
-  const room = leavers.reduce(withoutSeat, lifted(before, atMs))
+  const room = Results.reset(leavers.reduce(withoutSeat, lifted(before, atMs)), before.match === null)
   const { match, options, outbox, time } = room
   const restarts = (room.restarts ?? 0) + 1
   const fresh: Applying = {

@@ -8,6 +8,7 @@ import type { Seq } from "../../protocol/Ids.ts"
 import type { Envelope, Turn } from "../../protocol/RuleEnvelope.ts"
 import { isFinished } from "./BackendRecord.ts"
 import { isOn } from "./Match.ts"
+import { hasFinished } from "./results/Finishers.ts"
 import type { AnyRules, MoveScope } from "./Rules.ts"
 
 type Rules = Pick<AnyRules, "has">
@@ -29,10 +30,10 @@ export const withoutMover = (turn: Turn, seat: number | null): Turn => {
     : { ...turn, waiting, ...waiting.length === 0 && { isOver: true } }
 }
 
-/** Without a turn, everybody may move. */
+/** Without a turn, everybody who has not finished may move. */
 export const mayMove = (rules: Rules, room: RoomState, seat: number): boolean => {
   const turn = turnIn(rules, room)
-  return turn === undefined || waitsFor(turn, seat)
+  return turn === undefined ? !hasFinished(room, seat) : waitsFor(turn, seat)
 }
 
 /** Why a move is late, or null. `seen` is the last event that its player had seen when making it. */

@@ -1,13 +1,14 @@
 /** One call of a rule: its context, and the changes that it has made to the envelope. */
 import { check } from "../../core/data/ClientValues.ts"
-import { isSame } from "../../core/data/Same.ts"
+import { isSame, isSameInOrder } from "../../core/data/Same.ts"
 import { Draws, type SecretRandom } from "../../core/data/SecretRandom.ts"
 import { hashOfAccount } from "../../core/room/Bans.ts"
 import type { Command } from "../../core/room/Commands.ts"
 import { isTimer } from "../../core/room/context/TimerKeys.ts"
 import { isOpen } from "../../core/room/Match.ts"
-import { endOf } from "../../core/room/MatchEnds.ts"
 import { isWaitingRoom } from "../../core/room/queue/Lineups.ts"
+import { freePlaces } from "../../core/room/results/Ranking.ts"
+import { endOf } from "../../core/room/results/Winners.ts"
 import { spanMaxMs } from "../../core/room/RoomTime.ts"
 import type { Spectator } from "../../core/room/Rules.ts"
 import { savedOf } from "../../core/room/SavedData.ts"
@@ -36,6 +37,7 @@ import type {
 } from "./Context.ts"
 import type { Plan } from "./Plan.ts"
 import { playerRulesOf } from "./PlayerRules.ts"
+import { nextOf } from "./PlayOrder.ts"
 import { likely } from "./Spelling.ts"
 import { timersMax, TimerTable } from "./TimerTable.ts"
 
@@ -120,6 +122,13 @@ const optionsOf = (call: string, given: unknown, names: ReadonlyArray<string>): 
   )
 }
 
+/** The turn that a break follows. Several breaks in a row follow the same one. */
+const lastPlayed = (turn: Turn | undefined): Turn["previous"] => {
+  if (turn === undefined || turn.seats.length === 0) return turn?.previous
+  const { isOver: _isOver, waiting: _waiting, ...given } = turn
+  return given
+}
+
 const accountOf = (account: Account | null | undefined): unknown =>
   account == null ? null : mutableCopy({ id: account.id, data: account.data })
 
@@ -129,6 +138,9 @@ export class Call {
   commands: Array<Command> | null = null
   hasReadClock = false
   hasBegunTurn = false
+  forgotten: Array<string> | null = null
+  private seats: Envelope["seats"]
+  private finished: Envelope["finished"]
   private ownTimers: TimerTable | null = null
   private result: Envelope["result"]
   private ownTurn: Turn | undefined
@@ -146,6 +158,8 @@ export class Call {
     private readonly room: RoomState | undefined,
     private readonly sharedTimers: TimerTable | null = null
   ) {
+    this.seats = before.seats
+    this.finished = before.finished
     this.result = before.result
     this.ownTurn = before.turn
   }
@@ -157,13 +171,14 @@ export class Call {
 
   /** The envelope after the call. It keeps its identity if nothing has changed. */
   envelopeWith(state: unknown): Envelope {
-    const { before, generator, ownLobby, ownTimers, ownTurn, result, sharedTimers } = this
+    const { before, finished, generator, ownLobby, ownTimers, ownTurn, result, sharedTimers } = this
     sharedTimers?.commit()
     ownTimers?.commit()
     const timers = ownTimers?.list() ?? before.timers
-    const lobby = ownLobby === null || isSame(ownLobby.value, before.lobby) ? before.lobby : ownLobby.value
+    const isKept = this.facts.edition === undefined ? isSame : isSameInOrder
+    const lobby = ownLobby === null || isKept(ownLobby.value, before.lobby) ? before.lobby : ownLobby.value
     const isUnchanged = state === before[stateKey] && generator === null && lobby === before.lobby
-      && timers === before.timers && result === before.result && ownTurn === before.turn
+      && timers === before.timers && result === before.result && ownTurn === before.turn && finished === before.finished
     if (isUnchanged) return before
     // V8 gives the result of each spread a hidden class of its own, which would slow down every reader of an envelope.
     const next: { -readonly [Field in keyof Envelope]: Envelope[Field] } = Object.assign({}, before)
@@ -172,6 +187,8 @@ export class Call {
     next.random = generator?.drawn() ?? before.random
     next.timers = timers
     next.result = result
+    next.seats = this.seats
+    if (finished !== undefined) next.finished = finished
     if (ownTurn !== undefined) next.turn = ownTurn
     else if (before.turn !== undefined) delete next.turn
     return next
@@ -209,7 +226,7 @@ export class Call {
 
   get players(): ReadonlyArray<Player> {
     if (this.isOfLobby) return this.everybody
-    this.playing ??= this.everybody.filter(({ seat }) => this.before.seats.includes(seat as SeatId))
+    this.playing ??= this.everybody.filter(({ seat }) => this.seats.includes(seat as SeatId))
     return this.playing
   }
 
@@ -221,8 +238,12 @@ export class Call {
 
   next(seat: number): number {
     const { players } = this
-    if (players.length === 0) throw new RangeError("ctx.next: the game has no players.")
-    return (players.find((one) => one.seat > seat) ?? players[0]!).seat
+    if (players.length > 0) {
+      return nextOf(players.map((one) => one.seat), this.isOfLobby ? undefined : this.before.order, seat)
+    }
+    // The last player has just finished, which ends the match.
+    if (this.finished !== undefined) return seat
+    throw new RangeError("ctx.next: the game has no players.")
   }
 
   account(given: number | null): unknown {
@@ -301,7 +322,18 @@ export class Call {
     if (before[stateKey] === null || kind === "migration") throw new TypeError(`${rule} cannot use ctx.seen.`)
     seatsOf("ctx.seen: its argument", [seat])
     this.hasReadClock = true
-    return rewinder.seen(before, seat, this.facts.tick)
+    const points = rewinder.seen(before, seat, this.facts)
+    for (const name of this.forgotten ?? []) delete points[name]
+    return points
+  }
+
+  forget(name: string | number): void {
+    if (this.plan.rewinder === null) throw new TypeError("ctx.forget requires the game to set rewind.")
+    if (name === null || !isKey(name)) {
+      throw new TypeError(`ctx.forget takes the name of a point, but got ${shown(name)}.`)
+    }
+    this.forgotten ??= []
+    this.forgotten.push(String(name))
   }
 
   after(ms: number, name: string, options: unknown = {}): void {
@@ -361,10 +393,12 @@ export class Call {
       checkSpan("turn", ms)
     }
     if (!this.isInMatch("turn") || this.result !== null) return
-    const waiting = seats.filter((seat) => this.before.seats.includes(seat))
+    const waiting = seats.filter((seat) => this.seats.includes(seat))
     // Skipping a hidden turn would tell everybody that its players have left.
     const isOver = seats.length > 0 && waiting.length === 0 && (isShown || ms === null)
+    const previous = seats.length === 0 && this.facts.edition !== undefined && lastPlayed(this.ownTurn)
     this.ownTurn = {
+      ...previous && { previous },
       seats,
       waiting,
       ms,
@@ -410,20 +444,19 @@ export class Call {
   }
 
   end(ending: Ending = {}): void {
-    const { data, scores = null, winner, winners } = optionsOf("end", ending, [
-      "winner",
-      "winners",
-      "scores",
-      "data"
-    ]) as Ending
+    const names = ["winner", "winners", "scores", "data", "voided"]
+    const { data, scores = null, voided = false, winner, winners } = optionsOf("end", ending, names) as Ending
+    if (typeof voided !== "boolean" || (voided && (winner ?? winners) !== undefined)) {
+      throw new TypeError("ctx.end: voided is true or false, and a void match has no winners.")
+    }
     if (winner !== undefined && winners !== undefined) {
       throw new TypeError("ctx.end takes winner or winners, but not both.")
     }
     const named = winners !== undefined
-      ? this.winnersOf("ctx.end: each winner", winners)
-      : winner === undefined
+      ? this.playersOf("ctx.end: each winner", winners)
+      : winner === undefined && !voided
       ? null
-      : this.winnersOf("ctx.end: the winner", winner === null ? [] : [winner])
+      : this.playersOf("ctx.end: the winner", winner == null ? [] : [winner])
     const checked = data === undefined ? null : check("result's data", data, undefined)
     if (typeof checked === "string") throw new TypeError(`ctx.end: ${checked}`)
     if ((!this.isInMatch("end") && this.occasion.kind !== "migration") || this.result !== null) return
@@ -432,12 +465,45 @@ export class Call {
     this.result = {
       ...named && endOf(named, undefined),
       ...checked && { data: checked.value },
+      ...voided && { isVoid: true },
       scores: scores && { ...scores }
     }
   }
 
-  /** A winner who has left still counts. A predicting client does not know who has left, and leaves the check to the host. */
-  private winnersOf(what: string, given: unknown): ReadonlyArray<SeatId> {
+  finish(given: number | ReadonlyArray<number> | null | undefined = this.seat, place?: number): void {
+    const seats = this.exiting("finish", given)
+    if (place !== undefined && !(isSeat(place) && Number.isSafeInteger(place))) {
+      throw new RangeError(`ctx.finish: a place counts from 1, but is ${shown(place)}.`)
+    }
+    if (seats.length === 0) return
+    const { finished = [] } = this
+    const taken = place ?? freePlaces(finished, 1)[0]!
+    this.finished = [...finished, ...seats.map((seat) => [seat, taken] as const)]
+    this.seats = this.seats.filter((seat) => !seats.includes(seat))
+    this.playing = null
+    for (const seat of seats) {
+      for (const name of this.plan.timers.keys()) {
+        if (this.timers.get(name, seat)?.seat === seat) this.timers.delete(name, seat)
+      }
+      this.ownTurn &&= withoutMover(this.ownTurn, seat)
+      this.ask("finish", { _tag: "finish", seat })
+    }
+  }
+
+  resign(given: number | ReadonlyArray<number> | null | undefined = this.seat): void {
+    for (const seat of this.exiting("resign", given)) this.ask("resign", { _tag: "resign", seat })
+  }
+
+  /** Those of these seats that are still playing. */
+  private exiting(call: string, given: unknown): ReadonlyArray<SeatId> {
+    if (!this.plan.hasLobby) throw new TypeError(`ctx.${call} requires matches, so the game must set players.min.`)
+    if (given === null && this.seat === null) this.refuse("You are not playing in this match.")
+    const seats = this.playersOf(`ctx.${call}: its argument`, given)
+    return this.isInMatch(call) && this.result === null ? seats.filter((seat) => this.seats.includes(seat)) : []
+  }
+
+  /** A player who has left may still be named. A predicting client does not know who has left, and leaves the check to the host. */
+  private playersOf(what: string, given: unknown): ReadonlyArray<SeatId> {
     const seats = seatsOf(what, given)
     const { room } = this
     // A log of 0.6.0 may name any seat, and must still apply.
@@ -613,6 +679,7 @@ const methods = [
   "next",
   "account",
   "seen",
+  "forget",
   "saved",
   "after",
   "cancel",
@@ -623,6 +690,8 @@ const methods = [
   "announce",
   "emit",
   "end",
+  "finish",
+  "resign",
   "remove",
   "lock",
   "close",

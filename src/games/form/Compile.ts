@@ -118,7 +118,7 @@ export const compile = (form: Form): AnyGame => {
   const factRules = factRulesOf(plan)
   const views = viewRules(form)
   const members = membersOf(plan)
-  const contextRules = { ...factRules, has: members.has, outcome: views.outcome }
+  const contextRules = { ...factRules, ...members, outcome: views.outcome }
   const hasMoves = plan.moves.size + plan.lobbyMoves.size > 0
   const game = {
     definition: form,

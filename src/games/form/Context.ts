@@ -68,12 +68,14 @@ export interface Dice {
 export type TimerKey = string | number | null
 
 export interface Ending {
-  /** Null is a draw. @default the players with the highest score, unless all have it */
+  /** Null is a draw. @default the players or teams with the best place or score, unless all have it */
   readonly winner?: number | null | undefined
-  /** Takes the place of `winner` if a team wins. */
+  /** Takes the place of `winner` if several players win. In a game with teams, a winner's partners win too. */
   readonly winners?: ReadonlyArray<number> | undefined
   /** Plain data of up to 1 KB, such as the reason. Every client and `onMatchEnd` get it. */
   readonly data?: unknown
+  /** Ends the match without winners. It changes no rating, and `settle` does not run. @default false */
+  readonly voided?: boolean | undefined
   /** By seat. @default the result of the game's `scores` */
   readonly scores?: Readonly<Record<string, number>> | undefined
 }
@@ -99,11 +101,11 @@ export interface CurrentTurn {
 export interface Context<Types extends Partial<ContextTypes> = ContextTypes> {
   /** It exists only for the compiler, which then compares two contexts by their members, and not by `Types`. */
   readonly "~members"?: { readonly [Name in keyof Types as never]-?: never }
-  /** The players of the game, in the order of their seats. For a lobby's move, everybody who has a seat. */
+  /** The players who are still playing, in the order of their seats. For a lobby's move, everybody who has a seat. */
   readonly players: ReadonlyArray<Player<Given<Types, "playerOptions">>>
   /** @throws RangeError if the seat is empty. In `leave`, it still knows the player who leaves. */
   player(seat: number): Player<Given<Types, "playerOptions">>
-  /** The seat of the next player after `seat`, or of the first player after the last one. `seat` may have left. */
+  /** The next player in the order of play, which alternates between teams and wraps around. `seat` may have left. */
   next(seat: number): number
   /** What the server file's `onAuth` has returned for this seat, or with null for the spectator who moves. Null for a guest, and once the player has left. */
   account(seat: number | null): { readonly id: string; readonly data: Given<Types, "accountData"> } | null
@@ -125,13 +127,15 @@ export interface Context<Types extends Partial<ContextTypes> = ContextTypes> {
   readonly random: Dice
   /**
    * Copies of the points of `rewind.of`, as this player's page drew them when it sent the player's latest move or input.
-   * Objects that no longer exist are left out.
+   * Objects that have since vanished or jumped are left out.
    */
   seen(seat: number): Record<string, Array<number>>
+  /** Forgets where this point of `rewind.of` has been, as for a player who respawns. */
+  forget(name: string | number): void
 
   /** Null in a game without `turns`, in `setup` before `ctx.turn`, and after the end. */
   readonly currentTurn: CurrentTurn | null
-  /** Begins a turn for one seat, or a shared one for a list of seats. With an empty list, nobody may move. */
+  /** Begins a turn for one seat, or a shared one for a list of seats. An empty list is a break, after which the order continues. */
   turn(seats: number | ReadonlyArray<number>, options?: TurnSettings): void
   /**
    * This player has finished their turn. A shared turn continues for the others.
@@ -157,6 +161,17 @@ export interface Context<Types extends Partial<ContextTypes> = ContextTypes> {
   emit(effect: Given<Types, "effect">): void
   /** Ends the match with a final result, and cancels its timers. The rest of this rule still runs. */
   end(ending?: Ending): void
+  /**
+   * Gives these players their place in the result, and takes them out of play. They may then leave at no cost, and `leave` does not
+   * run for them. The match ends when nobody is left.
+   * @default `ctx.seat`, and the best place that is free
+   */
+  finish(seats?: number | ReadonlyArray<number>, place?: number): void
+  /**
+   * These players give up and are placed last, but keep their seats for the rematch. The rule `leave` follows.
+   * @default `ctx.seat`
+   */
+  resign(seats?: number | ReadonlyArray<number>): void
   /**
    * Removes a player, who cannot take another seat in this room. The rule `leave` follows. An account's id, or null for the
    * spectator who moves, also bans from watching.

@@ -3,7 +3,7 @@ import { findNotPlain, statePath } from "../../core/data/Plain.ts"
 import { forTest } from "../../core/data/SecretRandom.ts"
 import { callOn } from "../../core/room/Applying.ts"
 import { optionRulesOf } from "../../core/room/Rules.ts"
-import type { RoomSnapshot as RoomState } from "../../protocol/Event.ts"
+import { currentEdition, type RoomSnapshot as RoomState } from "../../protocol/Event.ts"
 import type { Envelope } from "../../protocol/RuleEnvelope.ts"
 import { schemaProblem } from "../../protocol/SchemaProblem.ts"
 import { stateKey } from "../../protocol/StateKey.ts"
@@ -16,13 +16,21 @@ import { effectSchema, lenientSchema, type Plan, planOf } from "./Plan.ts"
 const roomOf = (plan: Plan, game: AnyGame): RoomState => {
   const options = optionRulesOf(game)?.defaults ?? {}
   const players = Array.from({ length: plan.hasLobby ? plan.playersFor(options).min : 0 }, (_, at) => at + 1)
+  const teams = game.queue?.teams ?? null
   return {
     seed: 0,
     clock: 0,
     dated: { dateMs: 0, clock: 0 },
+    edition: currentEdition,
+    nextSeat: players.length + 1,
     options,
     match: plan.hasLobby ? { stage: "playing", players, ready: [] } : null,
-    seats: players.map((seat) => ({ seat, profile: { name: `Player ${seat}`, color: "#000000" }, awaySince: null }))
+    seats: players.map((seat) => ({
+      seat,
+      profile: { name: `Player ${seat}`, color: "#000000" },
+      awaySince: null,
+      ...teams !== null && { team: (seat - 1) % teams + 1 }
+    }))
   } as never
 }
 

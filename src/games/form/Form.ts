@@ -1,9 +1,9 @@
 /** The argument of `game`, whose types follow from its schemas. */
 import type { Points } from "../../core/client/smoothing/Smoothing.ts"
 import type { BotContext } from "../../core/host/Bot.ts"
-import type { SettledResult } from "../../core/host/players/Settling.ts"
 import type { AbsenceTimes, Answer, ErasedAccount, Lifetime, RateLimit, SeatInput } from "../../core/room/Rules.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
+import type { Exit } from "../../protocol/Results.ts"
 import type { SchemaOf } from "../StandardSchemas.ts"
 import type { Draft } from "../twin/Twin.ts"
 import type {
@@ -212,7 +212,7 @@ export interface Rulebook<State, Input, View, PrivateView, Value, Command, Summa
   readonly step?: (state: Changed<State>, inputs: ReadonlyArray<SeatInput<Changed<Input>>>, ctx: Context<Types>) => void
   /** Runs for each player who enters the game, also for those with whom a match starts, after `setup`. */
   readonly join?: NoInfer<Rule<State, PlayerContext<Types>>>
-  /** Runs when a player is gone for good. If only one player of a match remains, that player then wins. */
+  /** Runs when a player has resigned or is gone for good. If only one player or team remains, the match then ends. */
   readonly leave?: NoInfer<Rule<State, PlayerContext<Types>>>
   /** Runs when a player disconnects. It is followed by `back` or `leave`. */
   readonly away?: NoInfer<Rule<State, PlayerContext<Types>>>
@@ -316,16 +316,48 @@ export interface GameTypes {
   readonly saved?: unknown
 }
 
+/** One player's part of a result. */
+export interface ResultPlayer {
+  readonly seat: number
+  readonly name: string
+  readonly bot: boolean
+  readonly team?: number
+  /** From 1. Partners and equal players share it. */
+  readonly place: number
+  /** Null for a player without a standing. */
+  readonly score: number | null
+  /** Null if the player played to the end. One who has `resigned` or `left`, or was `replaced` by a bot, is placed last. */
+  readonly exit: Exit | null
+  /** Whether the player had given up the seat when the match ended. */
+  readonly left: boolean
+  /** Null unless the match is rated. */
+  readonly ratingChange: number | null
+}
+
 /** How a match has ended. */
 export interface MatchEnd {
   /** A seat. Null if nobody has won, or several players have. */
   readonly winner: number | null
-  /** All winners. It is set if there are several, or if the result has `data`. */
-  readonly winners?: ReadonlyArray<number>
+  /** Empty after a draw. */
+  readonly winners: ReadonlyArray<number>
+  /** Everybody who took part, even if they have left, in the order of their seats. */
+  readonly players: ReadonlyArray<ResultPlayer>
+  /** Whether it has changed the players' ratings. */
+  readonly rated: boolean
+  /** Whether the match does not count. It then has no winners. */
+  readonly voided: boolean
   /** What the rules gave to `ctx.end`. */
   readonly data?: any
   /** In a game with `replays` on a server, the id of the match's replay. Only its players get it. */
   readonly replay?: string
+}
+
+/** The result as `settle` gets it. */
+export interface SettledResult extends Omit<MatchEnd, "players" | "replay"> {
+  /** The match's number within its room, from 1. */
+  readonly round: number
+  readonly options: RoomOptions | null
+  readonly players: ReadonlyArray<ResultPlayer & { readonly id: string | null }>
 }
 
 /** A function for each of these moves. */

@@ -1,12 +1,11 @@
-/** A game's standings, and who has won it. */
-import { endOf } from "../../core/room/MatchEnds.ts"
+/** A game's standings, and the winners that its rules have named. `core/room/results` makes the result from them. */
+import { endOf } from "../../core/room/results/Winners.ts"
+import type { Scores } from "../../core/room/Rules.ts"
 import type { SeatId } from "../../protocol/Ids.ts"
 import type { Envelope } from "../../protocol/RuleEnvelope.ts"
 import { stateKey } from "../../protocol/StateKey.ts"
 import type { Outcome } from "../Game.ts"
 import type { Form } from "./Form.ts"
-
-type Scores = ReturnType<NonNullable<Form["scores"]>>
 
 /** A list is in the game's own order, and a record in that of the seats. */
 const standingsOf = (scores: Scores, seats: Envelope["seats"]): Outcome["standings"] =>
@@ -30,19 +29,20 @@ const scoresIn = (form: Form, { [stateKey]: state, result }: Envelope): Scores |
   state === null ? undefined : result?.scores ?? form.scores?.(state)
 
 export const outcomeOf = (form: Form, envelope: Envelope): Outcome => {
-  const { [stateKey]: state, result, seats } = envelope
+  const { [stateKey]: state, finished, result } = envelope
+  const seats = finished ? [...envelope.seats, ...finished.map(([seat]) => seat)].sort((a, b) => a - b) : envelope.seats
   const scores = scoresIn(form, envelope)
   if (result === null) {
     const winner = state === null ? null : form.roundWinner?.(state) as SeatId | null | undefined ?? null
-    return { standings: scores === undefined ? [] : standingsOf(scores, seats), winner, over: false }
+    return { standings: scores === undefined ? [] : standingsOf(scores, seats), winner, over: false, scores }
   }
   // A tie has no winners in a log without a date.
   const { data, winner = endOf(leadersOf(scores, seats), undefined).winner } = result
   const { winners = winner === null ? [] : [winner] } = result
-  return { standings: standingsOf(scores ?? {}, seats), ...endOf(winners, data), over: true }
+  return { standings: standingsOf(scores ?? {}, seats), ...endOf(winners, data), over: true, scores }
 }
 
-/** Lets the scores decide a result now, so that it stays the same when the state changes or a winner leaves. */
+/** For a log without an edition. Lets the scores decide a result now, so that it stays the same when the state changes or a winner leaves. */
 export const withFinalResult = (form: Form, envelope: Envelope): Envelope => {
   const { result, seats } = envelope
   if (result === null || result.winner !== undefined) return envelope

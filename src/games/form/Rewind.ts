@@ -1,11 +1,19 @@
 /** Connects a definition's `rewind` to its envelope, and to the stamps of its moves and inputs. */
 import { Schema } from "effect"
-import { pointsAt, type RewindLimits, seenTick, withFrame, withStamp } from "../../core/client/smoothing/Rewinding.ts"
+import {
+  jumpedSince,
+  pointsAt,
+  type RewindLimits,
+  seenTick,
+  withFrame,
+  withoutPoints,
+  withStamp
+} from "../../core/client/smoothing/Rewinding.ts"
 import type { Point, Points } from "../../core/client/smoothing/Smoothing.ts"
 import { fitsExactly } from "../../core/data/ClientValues.ts"
 import type { SeatInput } from "../../core/room/Rules.ts"
 import { isRecord } from "../../protocol/Records.ts"
-import type { Envelope } from "../../protocol/RuleEnvelope.ts"
+import type { Envelope, Facts } from "../../protocol/RuleEnvelope.ts"
 import { hasStamp } from "../../protocol/Stamps.ts"
 import { stateKey } from "../../protocol/StateKey.ts"
 import { adaptedAs } from "../StandardSchemas.ts"
@@ -72,11 +80,19 @@ export class Rewinder {
     return withRewind(envelope, withFrame(envelope.rewind, tick, () => this.pointsOf(state), this.limits))
   }
 
+  forgotten(envelope: Envelope, names: ReadonlyArray<string>): Envelope {
+    return withRewind(envelope, envelope.rewind && withoutPoints(envelope.rewind, names))
+  }
+
   /** A page that predicts its player's own objects draws those in the present. */
-  seen(envelope: Envelope, seat: number, tick: number): Record<string, Array<number>> {
+  seen(envelope: Envelope, seat: number, { edition, tick }: Facts): Record<string, Array<number>> {
     const { predict, predictPrivate } = this.form
     const present = this.pointsOf(envelope[stateKey])
-    const points = pointsAt(envelope.rewind, present, seenTick(envelope.rewind, seat, tick), this.limits)
+    const seen = seenTick(envelope.rewind, seat, tick)
+    const points = pointsAt(envelope.rewind, present, seen, this.limits)
+    for (const name of edition === undefined ? [] : jumpedSince(envelope.rewind, present, seen, this.limits)) {
+      delete points[name]
+    }
     for (const [name, point] of Object.entries(present)) {
       const isPredicted = name === String(seat)
         ? (predict ?? predictPrivate) !== undefined

@@ -4,6 +4,7 @@ import { reasonOf } from "../../core/data/Refusal.ts"
 import { isContainer } from "../../core/data/StateHash.ts"
 import { type Command, noCommands } from "../../core/room/Commands.ts"
 import { type FactRules, RoomFacts } from "../../core/room/context/RoomFacts.ts"
+import { hasFinished } from "../../core/room/results/Finishers.ts"
 import { dueMarginMs } from "../../core/room/RoomTime.ts"
 import type { RuleCall, SeatInput, Spectator, Transition } from "../../core/room/Rules.ts"
 import { waitsFor, withoutMover } from "../../core/room/Turns.ts"
@@ -16,6 +17,7 @@ import { adopted, changed, forget, mutableCopy } from "../twin/Twin.ts"
 import { Call, type Occasion, refused } from "./Call.ts"
 import { type Marked, marksOf, type Run } from "./Marks.ts"
 import { hasTimers, type Named, type Plan } from "./Plan.ts"
+import { withOrder } from "./PlayOrder.ts"
 import { withFinalResult } from "./Results.ts"
 import { TimerTable } from "./TimerTable.ts"
 
@@ -65,6 +67,8 @@ class Progress {
   private refusal: string | null = null
   private hasReadClock = false
   private hasBegunTurn = false
+  /** The points whose past the rules have given up. */
+  private forgotten: ReadonlyArray<string> | null = null
   /** While timers fire, it takes the place of the envelope's list. */
   private timers: TimerTable | null = null
   /** See `Occasion`. */
@@ -88,8 +92,12 @@ class Progress {
   result(setsAlarm = false): Transition {
     if (this.refusal !== null) return unchanged(this.first, this.refusal)
     this.passTurns()
-    if (this.isOver && this.facts.originMs !== undefined) this.decide()
+    if (this.envelope.finished !== undefined && this.envelope.seats.length === 0) {
+      this.use("finish", (call) => call.end())
+    }
+    if (this.isOver && this.facts.originMs !== undefined && this.facts.edition === undefined) this.decide()
     this.keepPoints()
+    if (this.forgotten !== null) this.envelope = this.plan.rewinder!.forgotten(this.envelope, this.forgotten)
     const { envelope, first, hasReadClock, plan } = this
     const atMs = envelope.timers[0]?.atMs ?? null
     const isMoved = (setsAlarm || atMs !== (first.timers[0]?.atMs ?? null)) && hasTimers(plan)
@@ -130,6 +138,7 @@ class Progress {
     this.hasReadClock ||= call.hasReadClock
     if (call.refusal !== null) return
     this.hasBegunTurn ||= call.hasBegunTurn
+    if (call.forgotten !== null) this.forgotten = [...this.forgotten ?? [], ...call.forgotten]
     if (call.commands !== null) this.commands = [...this.commands, ...call.commands]
   }
 
@@ -226,9 +235,10 @@ class Progress {
     for (let count = 0; this.envelope.turn?.isOver && this.envelope.seats.length > 0; count++) {
       if (count > playersMax) throw new RangeError("onTurnEnd keeps beginning turns in which nobody can move.")
       const occasion = { rule: "onTurnEnd", timer, isRepeatable: true, ticksAhead: this.ticksAhead }
-      const ended = this.envelope.turn
+      const { turn } = this.envelope
       if (onTurnEnd !== undefined) this.run(marksOf(onTurnEnd), [], occasion)
-      if (this.envelope.turn?.seats !== ended.seats) continue
+      if (this.envelope.turn?.seats !== turn.seats || this.envelope.seats.length === 0) continue
+      const ended = turn.previous ?? turn
       const staying = ended.isShared ? ended.seats.filter((seat) => this.envelope.seats.includes(seat)) : []
       this.use("onTurnEnd", (call) => {
         const seats = staying.length > 0 ? staying : call.next(ended.seats.at(-1) ?? 0)
@@ -294,7 +304,7 @@ export class Transitions {
 
   private setup(progress: Progress): Transition {
     const seats = progress.room!.match?.players ?? []
-    progress.envelope = { ...progress.envelope, seats }
+    progress.envelope = withOrder({ ...progress.envelope, seats }, progress.facts)
     progress.call({ rule: "setup" }, (call) => {
       const state: unknown = call.within(() => this.plan.form.setup(call.context))
       checkSynchronous("setup", state)
@@ -303,14 +313,14 @@ export class Transitions {
       return adopted("state", state)
     })
     for (const seat of seats) this.runFor(progress, "join", seat)
-    if (seats.length > 0) this.beginFirstTurn(progress)
+    if (progress.envelope.seats.length > 0) this.beginFirstTurn(progress)
     return progress.result(true)
   }
 
   private join(progress: Progress, seat: SeatId): Transition {
     const before = progress.envelope
     const seats = [...before.seats.filter((other) => other !== seat), seat].sort((a, b) => a - b)
-    progress.envelope = { ...before, seats }
+    progress.envelope = withOrder({ ...before, seats }, progress.facts)
     this.runFor(progress, "join", seat)
     this.beginFirstTurn(progress)
     return progress.result()
@@ -331,12 +341,12 @@ export class Transitions {
     progress.stamp(seat, undefined)
     const teamOf = (one: SeatId): number | undefined => progress.room?.seats.find((record) => record.seat === one)?.team
     const teams = new Set(seats.map(teamOf))
-    if (seats.length > 1 && teams.size === 1 && !teams.has(undefined) && !teams.has(teamOf(seat))) {
-      progress.use("leave", (call) => call.end({ winners: seats }))
-    }
-    if (seats.length === 1 && this.plan.hasLobby && this.plan.playersFor(progress.facts.options).min > 1) {
-      progress.use("leave", (call) => call.end({ winner: seats[0]! }))
-    }
+    const isLastTeam = seats.length > 1 && teams.size === 1 && !teams.has(undefined) && !teams.has(teamOf(seat))
+    const isLastPlayer = seats.length === 1 && this.plan.hasLobby &&
+      this.plan.playersFor(progress.facts.options).min > 1
+    // Players who have finished may be ahead of those who remain.
+    const ending = progress.envelope.finished === undefined ? { winners: seats } : {}
+    if (isLastTeam || isLastPlayer) progress.use("leave", (call) => call.end(ending))
     return progress.result()
   }
 
@@ -349,8 +359,9 @@ export class Transitions {
   }
 
   /** It runs the timers too, so that clients predict them. */
-  private step(progress: Progress, given: ReadonlyArray<SeatInput<unknown>>): Transition {
+  private step(progress: Progress, all: ReadonlyArray<SeatInput<unknown>>): Transition {
     const { envelope: before, facts } = progress
+    const given = before.finished === undefined ? all : all.filter(({ seat }) => before.seats.includes(seat))
     const received = this.plan.rewinder?.received(before, given, facts.tick)
     const inputs = received?.inputs ?? given
     progress.envelope = received?.envelope ?? before
@@ -382,6 +393,8 @@ export class Transitions {
     }
     const stage = progress.isOver && facts.stage === "playing" ? "over" : facts.stage
     const mayMove = rule.isForEveryone === true || before.seats.includes(by as SeatId)
+    const isDone = !mayMove && stage === "playing" && hasFinished({ game: before }, by as SeatId)
+    if (isDone) return unchanged(before, "You have finished this match.")
     if (stage !== "playing" || !mayMove) return unchanged(before, notPlaying[stage])
     const needsTurn = this.plan.turns !== null && before.turn !== undefined && !rule.isForEveryone && !rule.isOutOfTurn
     if (needsTurn && !waitsFor(before.turn, by as SeatId)) return unchanged(before, "It is not your turn.")

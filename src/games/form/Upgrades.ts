@@ -46,7 +46,7 @@ export const upgradeOf = (plan: Plan, factRules: FactRules, from: number, upgrad
     const envelope = call.envelopeWith(next)
     if (!isLast) return envelope
     checkTimers(plan, envelope)
-    return withFinalResult(form, envelope)
+    return room.edition === undefined ? withFinalResult(form, envelope) : envelope
   }
   return { ...others, state: convert }
 }

@@ -1,4 +1,5 @@
 /** The requests and results of a backend's calls. `Rooms`, the Promise client and the HTTP API share them. */
+import type { MatchEnd, ResultPlayer } from "../../games/form/Form.ts"
 import type { RoomOptions, Stage } from "../../protocol/Match.ts"
 import type { RecordingInfo } from "../../protocol/RecordingInfo.ts"
 
@@ -88,10 +89,16 @@ export interface RoomDetails<State = unknown, Summary = unknown> extends RoomInf
   readonly state: State
   /** The winner's seat. Null after a draw, if several have won, and until the match is over. */
   readonly winner: number | null
-  /** All winners. It is set if there are several, or if the result has `data`. */
+  /** Set once the match is over. */
   readonly winners?: ReadonlyArray<number>
   /** What the rules gave to `ctx.end`. */
   readonly data?: unknown
+  /** Null until the match is over. It is what the players see, with each one's account as `id`. */
+  readonly result:
+    | Omit<MatchEnd, "players" | "replay"> & {
+      readonly players: ReadonlyArray<ResultPlayer & { readonly id?: string | null }>
+    }
+    | null
   /** The effects and results that have not been handled yet, oldest first. */
   readonly effects: ReadonlyArray<{ readonly key: string; readonly effect?: unknown; readonly result?: unknown }>
   /** The rule that has failed, and when. */
@@ -116,6 +123,8 @@ export interface SendOptions {
 export interface EndOptions {
   /** Null is a draw. */
   readonly winner?: Player | null | undefined
+  /** Ends the match without winners. It changes no rating, and `settle` does not run. */
+  readonly voided?: boolean | undefined
   readonly scores?: ReadonlyArray<{ readonly player: Player; readonly score: number }> | undefined
   /** Give it if you repeat the call yourself, so that a repeat cannot end a rematch. */
   readonly key?: string | undefined

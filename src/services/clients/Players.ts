@@ -4,8 +4,8 @@ import type { Source } from "../../core/network/admission/Source.ts"
 import type { Account } from "../../protocol/Account.ts"
 import type { BackupPage } from "../../protocol/BackupCalls.ts"
 import type { RoomSnapshot } from "../../protocol/Event.ts"
-import type { MatchResult } from "../../protocol/Outbox.ts"
 import type { GuestLinkAnswer, GuestLinkRequest, LoadedRecords, PlayerRecord, Stakes } from "../../protocol/Players.ts"
+import type { StoredResult } from "../../protocol/Results.ts"
 import type { PageRequest, RestoredPage } from "../../protocol/StorageCalls.ts"
 import type { SignIn } from "../../protocol/Stores.ts"
 import type {
@@ -56,7 +56,7 @@ export interface PlayersService {
   /** The records of a room's players, once the room's own results are part of them. */
   readonly load: (room: RoomSnapshot) => Call<LoadedRecords>
   /** Applies a result to each player who does not have it yet. One player's failure does not hold up the others. */
-  readonly settle: (result: MatchResult, stakes: Stakes) => Call<void>
+  readonly settle: (result: StoredResult, stakes: Stakes) => Call<void>
   readonly read: (account: string) => Call<PlayerData | null>
   /** Like `read`, but an alias never stands for its account. */
   readonly readOwn: (account: string) => Call<PlayerData | null>

@@ -3,10 +3,10 @@
  * in no particular order. Use `key` to make it count only once.
  */
 import { Context, type Effect, Schema } from "effect"
-import type { MatchResult as StoredResult } from "../../protocol/Outbox.ts"
+import type { MatchResult as RoomResult } from "../../protocol/Results.ts"
 import { DetailedError } from "../node/DetailedError.ts"
 
-export interface MatchResult extends StoredResult {
+export interface MatchResult extends RoomResult {
   /** In a game with `replays`, the id of the match's replay. */
   readonly replay?: string
 }

@@ -12,7 +12,7 @@ import { hasSecrets, privateView } from "../../core/room/Secrets.ts"
 import { mayMove } from "../../core/room/Turns.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { refuseDefined } from "../../games/Given.ts"
-import type { AppliedInput } from "../../protocol/Event.ts"
+import { type AppliedInput, currentEdition } from "../../protocol/Event.ts"
 import { Epoch, type InputNumber, mainRoom, PeerId, type SeatId, type Seq, type TokenHash } from "../../protocol/Ids.ts"
 
 const seed = 7
@@ -27,7 +27,16 @@ export function* history(game: AnyGame, players: number, ticks: number): Generat
   const options = game.match &&
     { options: { ...game.match.defaults, ...("seats" in game.match.defaults && { seats: players }) } }
   const secret = hasSecrets(game) && { secret: forTest(seed).key }
-  const opened = { _tag: "opened", seq: 1 as Seq, room: mainRoom, seed, dateMs: 0, ...secret, ...options } as const
+  const opened = {
+    _tag: "opened",
+    seq: 1 as Seq,
+    room: mainRoom,
+    seed,
+    dateMs: 0,
+    edition: currentEdition,
+    ...secret,
+    ...options
+  } as const
   let state = Room.apply(game, null, opened, { epoch: Epoch.make(1), host }) as Room.RoomState
   const append = (draft: Room.Draft): AppliedEntry => {
     const before = state

@@ -18,6 +18,8 @@ import { phaseOf } from "../../core/room/Phase.ts"
 import { playProblem } from "../../core/room/Playable.ts"
 import { playerColors } from "../../core/room/PlayerColors.ts"
 import { idOf } from "../../core/room/queue/Lineups.ts"
+import { withEdition } from "../../core/room/results/EarlierResults.ts"
+import { endOf } from "../../core/room/results/Winners.ts"
 import * as Room from "../../core/room/Room.ts"
 import { type Answer, optionRulesOf } from "../../core/room/Rules.ts"
 import * as Seats from "../../core/room/Seats.ts"
@@ -28,7 +30,7 @@ import { movesOf } from "../../games/form/Moves.ts"
 import type { AnyGame, Outcome } from "../../games/Game.ts"
 import { gameProblem } from "../../games/Given.ts"
 import * as RuleWarnings from "../../games/RuleWarnings.ts"
-import type { AppliedInput, EventOf, SeatRecord } from "../../protocol/Event.ts"
+import { type AppliedInput, currentEdition, type EventOf, type SeatRecord } from "../../protocol/Event.ts"
 import { Epoch, type InputNumber, mainRoom, PeerId, type SeatId, type Seq, type TokenHash } from "../../protocol/Ids.ts"
 import type { RoomOptions, Stage } from "../../protocol/Match.ts"
 import { type Envelope, turnTimer } from "../../protocol/RuleEnvelope.ts"
@@ -73,7 +75,7 @@ class LocalRoom {
     this.remembered = game.remembers === undefined ? null : new TestPlayers(game.remembers)
     this.rules = { ...game, run: this.listening }
     if (recording !== undefined) {
-      const room = replayed(game, recording)
+      const room = withEdition(replayed(game, recording), currentEdition)
       const dated = room.dated ?? { dateMs: 0, clock: 0 }
       this.room = { ...room, dated, outbox: room.outbox ?? { salt, count: 0, pending: [], leavers: [] } }
       this.startClock()
@@ -122,7 +124,10 @@ class LocalRoom {
   }
 
   get outcome(): Outcome {
-    return this.game.outcome(this.room.game)
+    const { scores: _, ...outcome } = this.game.outcome(this.room.game)
+    const { result } = this.room
+    if (result === undefined) return outcome
+    return { standings: outcome.standings, ...endOf(result.winners, result.data), over: outcome.over }
   }
 
   get result(): unknown {
@@ -407,6 +412,7 @@ class LocalRoom {
       seed,
       salt,
       dateMs: 0,
+      edition: currentEdition,
       ...secret,
       ...options && { options }
     }

@@ -70,7 +70,7 @@ describe("timers", () => {
       }
     }))
     room.sleep(1_000)
-    assert.deepEqual([room.state.log, room.result], [[1, 3], { winner: null }])
+    assert.deepEqual([room.state.log, room.result!.winners], [[1, 3], []])
   })
 
   it("that set themselves again at once run once in each tick", () => {
@@ -202,8 +202,8 @@ describe("a lobby", () => {
     room.moves(1).roll(1)
     room.sleep(turnMs)
     assert.deepEqual(
-      [room.result, room.timeLeft("turn"), room.moves(2).peek()],
-      [{ winner: 1 }, null, "The match is over."]
+      [room.result!.winner, room.timeLeft("turn"), room.moves(2).peek()],
+      [1, null, "The match is over."]
     )
     room.moves(2).say("Again")
     room.start()
@@ -224,7 +224,7 @@ describe("a lobby", () => {
     room.leave(1)
     assert.isNull(room.result)
     room.leave(3)
-    assert.deepEqual(room.result, { winner: 2 })
+    assert.deepEqual(room.result!.winners, [2])
   })
 })
 

@@ -111,7 +111,7 @@ it.each([
   [withoutDraft((state) => (state.near.n++, state)), /has changed state.near.n in place/],
   [(state) => state.near.n = "1", /does not match its schema: near.n/],
   [(_, ctx) => ctx.after(1, "sel"), /the game has no timer "sel"/],
-  [(_, ctx) => ctx.end({ winer: 1 }), /only winner, winners, scores and data/],
+  [(_, ctx) => ctx.end({ winer: 1 }), /only winner, winners, scores, data and voided/],
   [(_, ctx) => ctx.start(), /Only the lobby's moves and timers can use ctx.start/],
   [(_, ctx) => ctx.random.int(2, 1), /min <= max/]
 ])("names the mistake in a rule: %#", (rule, message) => {

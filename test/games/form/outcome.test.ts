@@ -16,7 +16,7 @@ it.each([[2, 1, 2], [0, 5, null]])(
     })
     assert.deepEqual(room.outcome, { standings, winner: null, over: false })
     room.moves(1).end()
-    assert.deepEqual(room.result, { winner })
+    assert.equal(room.result!.winner, winner)
   }
 )
 

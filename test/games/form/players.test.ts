@@ -35,7 +35,7 @@ it("gives the match to the last team, and refuses new options in a rated room", 
   const room = testRoom(doublesWith({ lobby }), { players, queued: true })
   room.leave(1)
   room.leave(3)
-  expect(room.result).toEqual({ winner: null, winners: [2, 4] })
+  expect(room.result).toMatchObject({ winner: null, winners: [2, 4] })
   expect(Reflect.get(room.moves(2), "again")()).toBe("The queue has chosen this room's options.")
 })
 

@@ -70,7 +70,7 @@ describe("turns", () => {
     assert.deepEqual([room.turn, room.timeLeft()], [[], null])
     run((ctx) => ctx.turn([], { ms: 2_000 }))
     room.sleep(2_000)
-    assert.deepEqual([room.turn, room.timeLeft()], [[1], 10_000])
+    assert.deepEqual([room.turn, room.timeLeft()], [[2], 10_000])
   })
 
   it("take their whole time if they are hidden and their players have left", () => {
@@ -145,18 +145,18 @@ describe("turns", () => {
     [(ctx) => ctx.announce("hi", { to: [1, undefined] }), /each recipient must be the number of a seat/]
   ])("name a mistake in a call: %s", (rule, message) => assert.throws(() => scripted().run(rule), message))
 
-  it("accept a winner who has left", () => {
+  it("accept a winner who has left, who is placed last all the same", () => {
     const { room, run } = scripted()
     room.leave(3)
     run((ctx) => ctx.end({ winner: 3 }))
-    assert.deepEqual(room.result, { winner: 3 })
+    assert.deepEqual(room.result!.players.map(({ place }) => place), [1, 1, 3])
   })
 
   it("accept any winner in a log without a date, as 0.6.0 did", () => {
     const { room, run } = scripted()
-    room["room"] = { ...room["room"], dated: undefined }
+    room["room"] = { ...room["room"], dated: undefined, edition: undefined, leavers: undefined }
     run((ctx) => ctx.end({ winner: 4 }))
-    assert.deepEqual(room.result, { winner: 4 })
+    assert.equal(room.result!.winner, 4)
   })
 
   it.each([
@@ -262,14 +262,15 @@ describe("the lobby", () => {
 
 it.each([
   [{ winners: [3, 1, 1] }, { winner: null, winners: [1, 3] }],
-  [{ winners: [2] }, { winner: 2 }],
-  [{ winners: [] }, { winner: null }],
+  [{ winners: [2] }, { winner: 2, winners: [2] }],
+  [{ winners: [] }, { winner: null, winners: [] }],
   [{ winner: 2, data: "on time" }, { winner: 2, winners: [2], data: "on time" }],
   [{ data: null }, { winner: null, winners: [], data: null }],
   [{ scores: { 1: 4, 2: 4, 3: 1 } }, { winner: null, winners: [1, 2] }],
-  [{ scores: { 1: 4, 2: 4, 3: 4 } }, { winner: null }]
+  [{ scores: { 1: 4, 2: 4, 3: 4 } }, { winner: null, winners: [] }]
 ])("ctx.end(%j) gives %j", (ending, result) => {
   const { room, run } = scripted()
   run((ctx) => ctx.end(ending))
-  assert.deepEqual(room.result, result)
+  const { players: _, ...verdict } = room.result!
+  assert.deepEqual(verdict, { ...result, rated: false, voided: false })
 })

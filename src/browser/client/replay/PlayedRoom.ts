@@ -1,6 +1,7 @@
 /** The room that `connect` returns for a replay. It presents the recorded frames as a live room presents its views. */
 import type { ReceivedView } from "../../../core/client/session/Views.ts"
 import { distance, mix, type Point, type Points } from "../../../core/client/smoothing/Smoothing.ts"
+import { withPlaces } from "../../../core/room/results/Winners.ts"
 import type { RecordedEvent, ReplayFrame } from "../../../core/storage/replays/ReplayFrames.ts"
 import { movesOf } from "../../../games/form/Moves.ts"
 import type { AnyGame } from "../../../games/Game.ts"
@@ -165,7 +166,12 @@ class Presenter {
     if (this.shown?.frame === frame) return this.shown.view
     const { info: { room }, seat } = this.first
     const { own, shared, tick: clock } = frame
-    const view = { view: { ...shared, room, clock }, own: own && { ...own, seat } } as unknown as ReceivedView
+    const { context } = shared
+    const result = context?.result && withPlaces(context.result, this.first.info.players)
+    const view = {
+      view: { ...shared, ...result && { context: { ...context, result } }, room, clock },
+      own: own && { ...own, seat }
+    } as unknown as ReceivedView
     this.shown = { frame, view }
     this.countdowns.seeAt(view, this.msOf(clock))
     return view

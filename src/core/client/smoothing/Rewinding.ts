@@ -9,7 +9,7 @@ import { distance, mix, type Points } from "./Smoothing.ts"
 export interface RewindLimits {
   /** How far back a player may see, in ticks. */
   readonly ticksMax: number
-  /** An object that moves farther than this in one tick is not interpolated. */
+  /** An object that moves farther than this in one tick has jumped. */
   readonly snapBeyond: number
 }
 
@@ -62,3 +62,27 @@ export const pointsAt = (
   }
   return points
 }
+
+/** The points that have jumped since this fractional tick. They have no past. */
+export const jumpedSince = (
+  { frames }: Rewind = empty,
+  present: Points,
+  tick: number,
+  { snapBeyond }: RewindLimits
+): ReadonlyArray<string> => {
+  if (snapBeyond === Infinity) return []
+  const path = [...frames.filter((frame) => frame.tick >= Math.ceil(tick)).map(({ points }) => points), present]
+  return Object.keys(present).filter((name) =>
+    path.some((to, at) => {
+      const from = path[at - 1] ?? to
+      return !Object.hasOwn(from, name) || !Object.hasOwn(to, name) || distance(from[name]!, to[name]!) > snapBeyond
+    })
+  )
+}
+
+export const withoutPoints = ({ frames, lags }: Rewind, names: ReadonlyArray<string>): Rewind => ({
+  frames: frames.map(({ points, tick }) => (
+    { tick, points: Object.fromEntries(Object.entries(points).filter(([name]) => !names.includes(name))) }
+  )),
+  lags
+})

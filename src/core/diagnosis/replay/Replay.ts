@@ -52,7 +52,8 @@ export function* applied(given: RecordedGame, segments: ReadonlyArray<Segment.Se
 export const trailerOf = (game: RecordedGame, state: RoomState): Trailer => {
   const end = { _tag: "trailer", seq: state.seq, hash: hashOf(state) } as const
   try {
-    const { over, standings, winner } = game.outcome(state.game)
+    const { over, standings, ...named } = game.outcome(state.game)
+    const { winner } = state.result ?? named
     return {
       ...end,
       outcome: { over, winner, standings: standings.map(({ gamesWon, score, seat }) => ({ seat, score, gamesWon })) }

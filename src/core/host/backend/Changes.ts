@@ -5,7 +5,7 @@ import type { RoomOptions } from "../../../protocol/Match.ts"
 import type { ChangeAnswer, ChangeOf, PlayerRef, RoomChange } from "../../../protocol/RoomChange.ts"
 import { schemaProblem, withoutValue } from "../../../protocol/SchemaProblem.ts"
 import { check } from "../../data/ClientValues.ts"
-import { hash } from "../../data/StateHash.ts"
+import { hash, isEqual } from "../../data/StateHash.ts"
 import { describe, loggable } from "../../data/text/Thrown.ts"
 import { accountsIn, isFinished, placeholderName, withCall, withRecord } from "../../room/BackendRecord.ts"
 import { hashOfAccount, isBanned } from "../../room/Bans.ts"
@@ -18,8 +18,11 @@ import { effectOf, pendingIn } from "../../room/Outbox.ts"
 import { phaseOf } from "../../room/Phase.ts"
 import { playerColors } from "../../room/PlayerColors.ts"
 import { withNewLifetime } from "../../room/Renewal.ts"
+import { finishedIn } from "../../room/results/Finishers.ts"
+import * as Results from "../../room/results/Results.ts"
+import { winnersOf } from "../../room/results/Winners.ts"
 import { type Draft, faultOf, type RoomState } from "../../room/Room.ts"
-import { optionRulesOf } from "../../room/Rules.ts"
+import { optionRulesOf, type Scores } from "../../room/Rules.ts"
 import * as Seats from "../../room/Seats.ts"
 import { digest, hashToken, tokenOfAccount } from "../../room/SeatTokens.ts"
 import { hasSecrets } from "../../room/Secrets.ts"
@@ -225,25 +228,41 @@ const erase = (rules: BackendRules, state: RoomState, { account }: ChangeOf<"era
   return obstacleOf(state) ?? [{ _tag: "removed", seat, account, erases: true }]
 }
 
-const endAgain = ({ backend, match, seats }: RoomState, { winner }: ChangeOf<"end">): ChangeAnswer => {
-  const seat = seats.find(({ account }) => account?.id === winner)?.seat ?? winner
-  const isSame = backend?.finished?.round === (match?.round ?? 1) && backend.finished.winner === seat
+const endAgain = ({ backend, match, result, seats }: RoomState, { voided, winner }: ChangeOf<"end">): ChangeAnswer => {
+  if (voided === true) return result?.voided === true ? repeated : hasResult
+  const seat =
+    (result?.players.findLast(({ id }) => id === winner) ?? seats.find(({ account }) => account?.id === winner))
+      ?.seat ?? winner
+  const winners = backend?.finished?.round === (match?.round ?? 1) ? winnersOf(backend.finished) : null
+  const isSame = seat === null ? winners?.length === 0 && result?.voided !== true : winners?.includes(seat as SeatId)
   return winner === undefined || isSame ? repeated : hasResult
+}
+
+/** A ranked list keeps its order, and the players whom it lacks follow. */
+const withScores = (own: Scores | undefined, given: Readonly<Record<string, number>>): Scores | undefined => {
+  if (Object.keys(given).length === 0) return own
+  if (!Array.isArray(own)) return { ...own as Exclude<Scores, ReadonlyArray<unknown>>, ...given }
+  const unlisted = Object.entries(given).map(([seat, score]) => ({ seat: Number(seat), score }))
+    .filter(({ seat }) => !own.some((one) => one.seat === seat))
+  return [
+    ...own.map((one) => ({ ...one, score: given[one.seat] ?? one.score })),
+    ...unlisted.sort((a, b) => b.score - a.score)
+  ]
 }
 
 const end = (rules: BackendRules, state: RoomState, change: ChangeOf<"end">): Decided => {
   const { match, options } = state
+  const { key, scores = [], voided: isVoid, winner } = change
+  if (isVoid === true && winner !== undefined) return rejected("invalid", "A void match has no winner.", "winner")
   if (match?.stage === "over" || isFinished(state)) return endAgain(state, change)
   if (hasEnded(state)) return ended
   if (Outbox.isFull(state)) return congested
   const hasBegun = match === null || isOn(match)
-  const players = Outbox.participants(
-    state,
-    match !== null && hasBegun ? match.players : state.seats.map(({ seat }) => seat)
-  )
+  const players = hasBegun
+    ? Results.participantsIn(state)
+    : state.seats.map((record) => ({ ...Results.participantOf(record), exit: null, left: false }))
   const seatOf = (player: PlayerRef): SeatId | undefined =>
     players.findLast(({ id, seat }) => seat === player || id === player)?.seat
-  const { key, scores = [], winner } = change
   const stranger = scores.findIndex(({ player }) => seatOf(player) === undefined)
   if (stranger >= 0 || (winner != null && seatOf(winner) === undefined)) {
     return rejected(
@@ -254,21 +273,23 @@ const end = (rules: BackendRules, state: RoomState, change: ChangeOf<"end">): De
   }
   const hasScores = hasBegun && (state.suspended === undefined || blamedIn(state.suspended) !== "scores")
   const found = hasScores ? attempt(() => rules.outcome(state.game)) : null
-  if (found instanceof Failed && winner === undefined) return failed("scores", found.thrown)
+  if (found instanceof Failed && winner === undefined && isVoid !== true) return failed("scores", found.thrown)
   const outcome = found instanceof Failed ? null : found
-  const result = Outbox.resultOf(
-    players,
-    { options, round: match === null ? 1 : match.round + (hasBegun ? 0 : 1) },
-    {
-      ...winner === undefined ? outcome ?? { winner: null } : { winner: winner === null ? null : seatOf(winner)! },
-      standings: [
-        ...scores.map(({ player, score }) => ({ seat: seatOf(player)!, score })),
-        ...outcome?.standings ?? []
-      ]
-    }
+  const all = withScores(
+    outcome?.scores,
+    Object.fromEntries(scores.map(({ player, score }) => [seatOf(player), score]))
   )
-  if (match === null && outcome?.over && result.winner !== outcome.winner) return hasResult
-  return [{ _tag: "finished", call: hash(key), result }]
+  // The rules have ended a game without a lobby, whose result then stands.
+  const ruled = match === null && outcome?.over === true ? winnersOf(state.result ?? outcome) : null
+  const named = winner === undefined ? ruled : winner === null ? [] : [seatOf(winner)!]
+  const round = match === null ? 1 : match.round + (hasBegun ? 0 : 1)
+  const result = Results.resultOf(
+    players,
+    { options, round, skills: Results.skillsIn(state, round) },
+    { named, finished: hasBegun ? finishedIn(state) : [], scores: all, shownScores: all, isVoid }
+  )
+  const isOtherResult = isVoid === true || (winner !== undefined && !isEqual(result.winners, ruled))
+  return ruled !== null && isOtherResult ? hasResult : [{ _tag: "finished", call: hash(key), result }]
 }
 
 /** A field that `State` does not list would make the next migration fail. */

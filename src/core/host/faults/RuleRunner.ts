@@ -5,7 +5,7 @@
  * whose trial is slow tells its peers, from within the rule, and they hold that room back. Either the rule returns and the
  * room is released, or the node interrupts it and asks its successor to suspend the room.
  */
-import { roomsMax } from "../../../protocol/Event.ts"
+import { currentEdition, roomsMax } from "../../../protocol/Event.ts"
 import { mainRoom, type PeerId, type RoomId } from "../../../protocol/Ids.ts"
 import type { PackedRecording } from "../../../protocol/Recording.ts"
 import type { RulesId } from "../../../protocol/RulesId.ts"
@@ -266,14 +266,14 @@ export class RuleRunner {
     return verdict
   }
 
-  /** From a reign's first event on, its log names these rules and the date, and says that every event has been tried. */
+  /** From a reign's first event on, its log names these rules, the edition and the date, and says that every event has been tried. */
   private marked(proposal: Proposal): Proposal {
     const first = proposal.drafts[0]
     if (first?._tag !== "opened" && first?._tag !== "reigned") return proposal
     // The `timed` event that follows dates such a room, and must see that its timers were set to run at their dates.
     const keepsDates = proposal.state?.dated === undefined && proposal.state?.time?.deadlineMs != null
     const date = keepsDates && first._tag === "reigned" ? {} : { dateMs: this.policy().atMs }
-    const named = { ...first, isTried: true, rules: this.deps.rules, ...date } as const
+    const named = { ...first, isTried: true, rules: this.deps.rules, edition: currentEdition, ...date } as const
     return { ...proposal, drafts: [named, ...proposal.drafts.slice(1)] }
   }
 

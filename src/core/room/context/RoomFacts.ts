@@ -5,8 +5,8 @@ import type { RoomOptions } from "../../../protocol/Match.ts"
 import { type Envelope, type Facts, type Timer, type Turn, turnTimer } from "../../../protocol/RuleEnvelope.ts"
 import { isSame } from "../../data/Same.ts"
 import { isFinished } from "../BackendRecord.ts"
-import { endIn } from "../MatchEnds.ts"
 import { isStandIn, isWaitingRoom, searchersIn } from "../queue/Lineups.ts"
+import { endIn } from "../results/MatchEnds.ts"
 import { type AnyRules, optionRulesOf } from "../Rules.ts"
 import { isRated } from "../Stakes.ts"
 import { moversOf, turnIn } from "../Turns.ts"
@@ -32,6 +32,10 @@ export class RoomFacts implements Facts {
   get originMs(): number | undefined {
     const { dated, time } = this.room
     return dated && Math.round(time?.originMs ?? dated.dateMs - dated.clock * 1_000 / this.rules.tickRate) + 0
+  }
+
+  get edition(): number | undefined {
+    return this.room.edition
   }
 
   get stage(): Facts["stage"] {
@@ -77,8 +81,9 @@ export const envelopeIn = (rules: FactRules, room: RoomState): Envelope => {
   const timers = timersIn(room)
   const envelope = timers === stored.timers ? stored : { ...stored, timers }
   if (!rules.prediction) return envelope
-  const { offsetMs, options, originMs, players, stage, startTick, tick } = new RoomFacts(rules, room)
-  const facts = { tick, offsetMs, ...originMs !== undefined && { originMs }, stage, startTick, options, players }
+  const { edition, offsetMs, options, originMs, players, stage, startTick, tick } = new RoomFacts(rules, room)
+  const marks = { ...originMs !== undefined && { originMs }, ...edition !== undefined && { edition } }
+  const facts = { tick, offsetMs, ...marks, stage, startTick, options, players }
   return isSame(facts, stored.facts) ? envelope : { ...envelope, facts }
 }
 
@@ -104,17 +109,22 @@ const queueView = (rules: FactRules, room: RoomState): NonNullable<ContextView["
 })
 
 export const contextView = (
-  rules: FactRules & Pick<AnyRules, "has" | "outcome">,
+  rules: FactRules & Pick<AnyRules, "datedTimers" | "has" | "outcome">,
   room: RoomState
 ): ContextView => {
-  const { outcome, shownTimers, tickRate } = rules
+  const { datedTimers, outcome, shownTimers, tickRate } = rules
   const timers = (shownTimers.length === 0 ? [] : timersIn(room)).filter(({ name }) => shownTimers.includes(name))
   const turn = turnIn(rules, room)
   const result = endIn(outcome, room)
   const { lobby } = room.game as Envelope
   if (timers.length === 0 && turn === undefined && result === null && lobby === null && !rules.queue) return noContext
   return {
-    timers: timers.map((timer) => ({ name: timer.name, key: timer.key, dueTick: dueTickOf(timer, tickRate, room) })),
+    timers: timers.map((timer) => ({
+      name: timer.name,
+      key: timer.key,
+      dueTick: dueTickOf(timer, tickRate, room),
+      ...(timer.keepsDate || datedTimers.includes(timer.name)) && { keepsDate: true }
+    })),
     ...turn && { turn: turnView(turn, tickRate, room) },
     ...rules.queue && { queue: queueView(rules, room) },
     result,

@@ -23,7 +23,9 @@ export const passOf = ({ secret }: RoomState, id: string, { account, seat }: Sea
 export const ticketOf = (state: RoomState, seat: number): ReplayTicket | null => {
   const round = recordedRound(state)
   const record = state.seats.find((one) => one.seat === seat)
-  if (round === null || record === undefined || !hasJoined(state, record.seat)) return null
+  if (round === null || record === undefined) return null
+  const hasPlayed = (state.result?.players ?? state.leavers)?.some((one) => one.seat === seat)
+  if (!hasPlayed && !hasJoined(state, record.seat)) return null
   const id = replayIdOf(state, round)
   return id === null ? null : { _tag: "replay-ticket", room: state.room, round, id, pass: passOf(state, id, record) }
 }

@@ -118,7 +118,7 @@ export class JsonStates {
   private stateOf({ shown, values }: NonNullable<JsonStates["latest"]>): OwnState {
     const { clock, context, options, room, seq } = shown.view
     const { connection: { fault, status }, match, players, privateView, seat } = values
-    this.countdowns.see(shown, false)
+    this.countdowns.see(shown, "connected")
     return {
       room,
       code: codeOfRoom(room),

@@ -7,6 +7,7 @@ import { check } from "../../../core/data/ClientValues.ts"
 import { escapeControls } from "../../../core/data/text/Escapes.ts"
 import { loggable } from "../../../core/data/text/Thrown.ts"
 import * as Outbox from "../../../core/room/Outbox.ts"
+import { placed } from "../../../core/room/results/EarlierResults.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import { isLoad } from "../../../core/room/Stakes.ts"
 import { replayIdOf } from "../../../core/storage/replays/ReplayIds.ts"
@@ -71,10 +72,9 @@ const contentOf = (pending: Pending): unknown =>
 /** Marks a failure as that of the game's `settle` or of the storage, and not of `onMatchEnd`. */
 const unsettled = "Cannot settle the result. "
 
-const withReplayId = (state: RoomState, pending: Pending): Pending => {
-  const replay = replayIdOf(state, pending.round)
-  if (pending._tag !== "result" || replay === null) return pending
-  const result: MatchResult = { ...pending.result, replay }
+const withWholeResult = (pending: Pending, replay: string | null): Pending => {
+  if (pending._tag !== "result") return pending
+  const result: MatchResult = { ...placed(pending.result, pending.stakes), ...replay !== null && { replay } }
   return { ...pending, result }
 }
 
@@ -133,7 +133,7 @@ const handling = Effect.fnUntraced(function*(handler: EffectHandlerService, isDu
     Effect.sync(() => metrics.attempts.unsafeUpdate(1, [...labels, MetricLabel.make("outcome", outcome)]))
   const recordsReplays = (yield* CurrentGame).replays !== undefined && (yield* ReplayDatabase) !== null
   return (state: RoomState, stored: Pending): Effect.Effect<Settlement["answer"] | null> => {
-    const pending = recordsReplays ? withReplayId(state, stored) : stored
+    const pending = withWholeResult(stored, recordsReplays ? replayIdOf(state, stored.round) : null)
     const { key } = pending
     const { room } = state
     const hook = ({ result: "onMatchEnd", effect: "onEffect", load: "load" } as const)[pending._tag]

@@ -9,8 +9,8 @@ import type { PlayerRules } from "../../../core/room/Rules.ts"
 import { sizeProblemOf } from "../../../core/room/SavedData.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import { nameOf, type SeatId } from "../../../protocol/Ids.ts"
-import type { MatchResult } from "../../../protocol/Outbox.ts"
 import { leaderboardPageMax, type PlayerRecord, type Stakes } from "../../../protocol/Players.ts"
+import type { StoredResult } from "../../../protocol/Results.ts"
 import type { PageRequest } from "../../../protocol/StorageCalls.ts"
 import type {
   BackendLeaderboard,
@@ -112,7 +112,7 @@ class Store {
     )
   }
 
-  settle(result: MatchResult, stakes: Stakes): Attempt<void> {
+  settle(result: StoredResult, stakes: Stakes): Attempt<void> {
     return Effect.gen(this, function*() {
       const outcomes = yield* Effect.forEach(
         Settling.seatsToSettle(stakes),
@@ -240,7 +240,7 @@ class Store {
   }
 
   /** The key goes to the row that has played, so each of two aliases in one match counts once, whenever they are merged. */
-  private settleSeat(result: MatchResult, stakes: Stakes, player: string, seat: SeatId) {
+  private settleSeat(result: StoredResult, stakes: Stakes, player: string, seat: SeatId) {
     return Effect.gen(this, function*() {
       const played = yield* this.tables.byPlayer(player)
       const row = yield* this.people.ownerOf(played)

@@ -12,6 +12,7 @@ import { RoomStatus } from "../../../protocol/Listing.ts"
 import { RoomOptions, Stage } from "../../../protocol/Match.ts"
 import { optional } from "../../../protocol/Optional.ts"
 import { RecordedFailure } from "../../../protocol/Recording.ts"
+import { Exit } from "../../../protocol/Results.ts"
 import type { CallName } from "../../../services/backend/CallArguments.ts"
 import type * as Calls from "../../../services/clients/BackendCalls.ts"
 import { RoomsError } from "../../../services/clients/RoomsError.ts"
@@ -38,6 +39,29 @@ const Changed: Schema.Schema<Calls.RoomChanged> = named("RoomChanged", Struct({ 
 const Deleted: Schema.Schema<Calls.RoomDeleted> = named("RoomDeleted", Struct({ id: Text, existed: Schema.Boolean }))
 const Page: Schema.Schema<Calls.RoomPage> = named("RoomPage", Struct({ rooms: List(Struct(info)), next: NullOr(Text) }))
 
+const Result = named(
+  "Result",
+  Struct({
+    winner: NullOr(Int),
+    winners: List(Int),
+    data: optional(GameValue),
+    rated: Schema.Boolean,
+    voided: Schema.Boolean,
+    players: List(Struct({
+      seat: Int,
+      id: optional(NullOr(Text)),
+      name: Text,
+      bot: Schema.Boolean,
+      team: optional(Int),
+      place: Int,
+      score: NullOr(Schema.JsonNumber),
+      exit: NullOr(Exit),
+      left: Schema.Boolean,
+      ratingChange: NullOr(Int)
+    }))
+  })
+)
+
 const Details: Schema.Schema<Calls.RoomDetails> = named(
   "RoomDetails",
   Struct({
@@ -48,6 +72,7 @@ const Details: Schema.Schema<Calls.RoomDetails> = named(
     winner: NullOr(Int),
     winners: optional(List(Int)),
     data: optional(GameValue),
+    result: NullOr(Result),
     effects: List(Struct({ key: Text, effect: optional(GameValue), result: optional(GameValue) })),
     suspended: NullOr(Struct({ rule: Text, atMs: Int }))
   })

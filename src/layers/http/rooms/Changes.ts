@@ -98,7 +98,7 @@ export const remove = (backend: Backend, { id, player }: RequestOf<"remove">): C
 export const eraseIn = (backend: Backend, room: RoomId, account: string): Call<RoomChanged> =>
   submit(backend, room, { _tag: "erase", account }, { account })
 
-export const end = (backend: Backend, { id, key, scores, winner }: RequestOf<"end">): Call<RoomChanged> =>
+export const end = (backend: Backend, { id, key, scores, voided, winner }: RequestOf<"end">): Call<RoomChanged> =>
   Effect.gen(function*() {
     const room = yield* roomOf(id)
     const seatedScores = yield* Effect.forEach(
@@ -112,7 +112,8 @@ export const end = (backend: Backend, { id, key, scores, winner }: RequestOf<"en
         _tag: "end",
         key: key ?? backend.randomUuid(),
         ...(winner !== undefined && { winner: (yield* seatedAs(backend, room, winner))[0] }),
-        ...(scores !== undefined && { scores: seatedScores })
+        ...(scores !== undefined && { scores: seatedScores }),
+        ...(voided === true && { voided })
       },
       { winner }
     )

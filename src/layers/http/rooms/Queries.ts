@@ -4,14 +4,13 @@ import { describe } from "../../../core/data/text/Thrown.ts"
 import { attempt, Failed } from "../../../core/host/faults/TimeLimit.ts"
 import { listingOf } from "../../../core/host/sequencer/Sleep.ts"
 import { ownState } from "../../../core/room/context/OwnState.ts"
-import { endIn } from "../../../core/room/MatchEnds.ts"
 import { pendingIn } from "../../../core/room/Outbox.ts"
+import { endIn } from "../../../core/room/results/MatchEnds.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import * as Secrets from "../../../core/room/Secrets.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import type { RoomId } from "../../../protocol/Ids.ts"
 import { statusOf } from "../../../protocol/Listing.ts"
-import type { MatchEnd } from "../../../protocol/Match.ts"
 import { idOfRoom } from "../../../protocol/Unlisted.ts"
 import type { Player, PlayerView, RoomDetails, RoomInfo, RoomPage } from "../../../services/clients/BackendCalls.ts"
 import type { PlayersService } from "../../../services/clients/Players.ts"
@@ -129,9 +128,11 @@ const viewOf = (game: AnyGame, state: RoomState, player: Player): Call<PlayerVie
     : Effect.succeed({ id, seq: state.seq, seat, ...views })
 }
 
-const endOf = (game: AnyGame, state: RoomState): MatchEnd => {
+const endOf = (game: AnyGame, state: RoomState): Pick<RoomDetails, "data" | "result" | "winner" | "winners"> => {
   const end = attempt(() => endIn(game.outcome, state))
-  return end === null || end instanceof Failed ? { winner: null } : end
+  if (end === null || end instanceof Failed) return { winner: null, result: null }
+  const { data, winner, winners } = end
+  return { winner, winners, ...data !== undefined && { data }, result: state.result ?? end }
 }
 
 export const read = (backend: Backend, { id, player }: RequestOf<"read">): Call<RoomDetails | PlayerView> =>

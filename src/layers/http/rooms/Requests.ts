@@ -54,6 +54,7 @@ export const requests = {
   end: Schema.Struct({
     id,
     winner: optional(Schema.NullOr(PlayerRef)),
+    voided: optional(Schema.Boolean),
     scores: optional(perSeat(Schema.Struct({ player: PlayerRef, score: Schema.JsonNumber }))),
     key: optional(key)
   }),

@@ -180,10 +180,11 @@ const end = Command.make(
   {
     id: roomId,
     winner: oneOf<Player | null>({
-      "winner": text("winner", "ID", "the winner's account (default: the game's outcome decides)"),
+      "winner": text("winner", "ID", "the winner's account (default: the game's scores decide)"),
       "winner-seat": seat("winner-seat", "the winner's seat"),
       "draw": Options.map(flag("draw", "ends it without a winner"), (isDraw) => isDraw ? null : undefined)
     }),
+    voided: flag("void", "ends it without a winner, and changes no rating or saved data"),
     scores: jsonOption("scores", "the scores, such as [{\"player\":1,\"score\":3}]"),
     key,
     target

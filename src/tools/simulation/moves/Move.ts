@@ -9,7 +9,7 @@ import type { Answer, SeatInput } from "../../../core/room/Rules.ts"
 import * as Seats from "../../../core/room/Seats.ts"
 import { hasSecrets } from "../../../core/room/Secrets.ts"
 import type { AnyGame } from "../../../games/Game.ts"
-import type { AppliedInput } from "../../../protocol/Event.ts"
+import { type AppliedInput, currentEdition } from "../../../protocol/Event.ts"
 import { type InputNumber, mainRoom, PeerId, type SeatId, type TokenHash } from "../../../protocol/Ids.ts"
 import type { RoomOptions } from "../../../protocol/Match.ts"
 
@@ -74,6 +74,7 @@ export function* draftsOf(game: AnyGame, move: Move, now: () => RoomState, opene
       seed,
       isTried: true,
       dateMs: openedAtMs,
+      edition: currentEdition,
       ...secret,
       ...salt,
       ...options && { options }

@@ -59,7 +59,7 @@ test("only the drawer sees the word, even after a close guess and a right one", 
 
 test("only the drawer draws, and undo takes back a whole stroke", () => {
   const room = drawing()
-  expect(room.moves(bo).draw(stroke)).toBe("It is not your turn to draw.")
+  expect(room.moves(bo).draw(stroke)).toBe("It is not your turn.")
   for (const continues of [false, false, true]) room.moves(ada).draw({ ...stroke, continues })
   expect(room.view.strokes.map(({ points }) => points.length)).toEqual([1, 2])
   room.moves(ada).undo()

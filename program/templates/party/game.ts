@@ -4,15 +4,14 @@
  * hostless runs the lobby and the countdown, and calls `setup` and `join` when a match starts. Moves and timers then
  * change the state in place, until one of them calls `ctx.end`. The drawing and the timers survive the host.
  */
-import { game, move, type PlayerContext, timer } from "hostless/games"
+import { game, move, outOfTurn, type PlayerContext, timer } from "hostless/games"
 import { z } from "zod"
 import { bot } from "./bot.ts"
 import { Avatar, Choice, Guess, Lobby, Piece, PrivateView, Rounds, Saved, Seat, State, View } from "./schemas.ts"
 import { avatarsOf, rules, tickRate } from "./settings.ts"
-import { choose, drawMs, endTurn, guess, isDeserted, isGuessed } from "./turns.ts"
+import { choose, drawMs, endPhase, guess, isDeserted, isGuessed } from "./turns.ts"
 
-const checkDrawer = (state: State, phase: State["phase"], ctx: PlayerContext) => {
-  if (ctx.seat !== state.drawer) ctx.refuse("It is not your turn to draw.")
+const checkPhase = (state: State, phase: State["phase"], ctx: PlayerContext) => {
   if (state.phase !== phase) ctx.refuse("You cannot do that right now.")
 }
 
@@ -27,6 +26,8 @@ export default game({
   tickRate,
   players: rules.players,
   lateJoin: true,
+  // Choosing and drawing are turns of the drawer, and the word is revealed in a break.
+  turns: true,
   Options: z.object({ rounds: Rounds }),
   defaults: { rounds: 2 },
   State,
@@ -46,12 +47,12 @@ export default game({
     lobby.avatars = { ...lobby.avatars, ...avatarsOf(lobby.avatars, ctx.players) }
     const { wins } = ctx.saved(seat)
     state.players[seat] = { name, avatar: lobby.avatars[seat], score: 0, gained: 0, drewIn: 0, isAway: false, wins }
-    if (state.phase === "waiting") ctx.after(0, "phase")
+    if (state.phase === "waiting") ctx.turn([], { ms: 0 })
   },
   leave: (state, ctx) => {
     delete state.players[ctx.seat]
     if (ctx.players.length < rules.players.min) ctx.end({ winner: null })
-    else if ((ctx.seat === state.drawer && state.phase !== "reveal") || isGuessed(state)) endTurn(state, ctx)
+    else if (isGuessed(state)) endPhase(state, ctx)
   },
   // Phones fall asleep. The bot holds the seat meanwhile, so its player keeps the score.
   away: (state, ctx) => {
@@ -61,16 +62,16 @@ export default game({
   back: (state, ctx) => {
     state.players[ctx.seat].isAway = false
     if (!isDeserted(state)) ctx.cancel("absence")
-    if (state.phase === "waiting") ctx.after(0, "phase")
+    if (state.phase === "waiting") ctx.turn([], { ms: 0 })
   },
 
   moves: {
     choose: move(Choice, (state, index, ctx) => {
-      checkDrawer(state, "choosing", ctx)
+      checkPhase(state, "choosing", ctx)
       choose(state, index, ctx)
     }),
     draw: move(Piece, (state, { continues, ink, pen, points }, ctx) => {
-      checkDrawer(state, "drawing", ctx)
+      checkPhase(state, "drawing", ctx)
       const count = state.strokes.reduce((sum, stroke) => sum + stroke.points.length, points.length)
       if (count > rules.pointsPerDrawing) return ctx.refuse("You are out of ink. Undo something to get it back.")
       const last = state.strokes.at(-1)
@@ -78,31 +79,29 @@ export default game({
       else state.strokes.push({ ink, pen, points })
     }),
     undo: (state, ctx) => {
-      checkDrawer(state, "drawing", ctx)
+      checkPhase(state, "drawing", ctx)
       state.strokes.pop()
     },
     clear: (state, ctx) => {
-      checkDrawer(state, "drawing", ctx)
+      checkPhase(state, "drawing", ctx)
       state.strokes = []
     },
-    guess: move(Guess, guess)
+    guess: outOfTurn(move(Guess, guess))
+  },
+  /** Runs when the time is up or the drawer has left. A drawer who does not choose in time gets the first word. */
+  onTurnEnd: (state, ctx) => {
+    if (state.phase === "choosing" && state.players[state.drawer!]?.isAway === false) choose(state, 0, ctx)
+    else endPhase(state, ctx)
   },
   timers: {
-    /** A drawer who does not choose in time gets the first word. */
-    phase: (state, ctx) => {
-      const { drawer, phase, players } = state
-      if (phase === "choosing" && drawer !== null && !players[drawer].isAway) choose(state, 0, ctx)
-      else endTurn(state, ctx)
-    },
     /** Gives away one letter at half time, and a second one of a long word when a quarter of the time is left. */
     hint: timer(z.int(), (state, count, ctx) => {
       const at = ctx.random.pick([...state.clue.matchAll(/_/g)]).index
       state.clue = state.clue.slice(0, at) + state.word[at] + state.clue.slice(at + 1)
       if (count > 1) ctx.after(drawMs / 4, "hint", { arg: count - 1 })
     }),
-    absence: endTurn
+    absence: endPhase
   },
-  shownTimers: ["phase"],
   lobby: {
     State: Lobby,
     setup: () => ({ avatars: {}, used: [], drawers: [] }),

@@ -8,7 +8,7 @@ export const drawMs = rules.seconds.drawing * 1000
 
 const startPhase = (state: State, phase: keyof typeof rules.seconds, ctx: Context) => {
   state.phase = phase
-  ctx.after(rules.seconds[phase] * 1000, "phase")
+  ctx.turn(phase === "reveal" ? [] : state.drawer!, { ms: rules.seconds[phase] * 1000 })
 }
 
 /** The player who has waited longest draws next. A round ends when everyone has drawn, or after `turnsPerRound`. */
@@ -17,7 +17,7 @@ const nextTurn = (state: State, ctx: Context) => {
   Object.assign(state, { phase: "waiting", drawer: null })
   const seats = ctx.players.map(({ seat }) => seat).sort((a, b) => lobby.drawers.indexOf(a) - lobby.drawers.indexOf(b))
   const present = seats.filter((seat) => !state.players[seat].isAway)
-  if (present.length === 0) return
+  if (present.length === 0) return ctx.turn([])
   const hasDrawn = (seat: number) => state.players[seat].drewIn === state.round
   const isFull = seats.filter(hasDrawn).length >= rules.turnsPerRound
   const waiting = isFull ? undefined : present.find((seat) => !hasDrawn(seat))
@@ -43,7 +43,7 @@ export const choose = (state: State, index: number, ctx: Context) => {
 }
 
 /** A turn that ends before its word is chosen has nothing to reveal. */
-export const endTurn = (state: State, ctx: Context) => {
+export const endPhase = (state: State, ctx: Context) => {
   if (state.phase !== "drawing") return nextTurn(state, ctx)
   ctx.cancel("hint")
   ctx.cancel("absence")
@@ -76,8 +76,8 @@ export const guess = (state: State, text: string, ctx: PlayerContext) => {
   guesses.push({ id: (guesses.at(-1)?.id ?? 0) + 1, name: ctx.name, text: verdict === "right" ? null : text })
   if (guesses.length > 12) guesses.shift()
   if (verdict === "wrong") return
-  const speed = (ctx.timeLeft("phase") ?? 0) / drawMs
+  const speed = (ctx.currentTurn?.leftMs ?? 0) / drawMs
   award(players[ctx.seat], rules.guessPoints + 10 * Math.round(speed * rules.speedPoints / 10))
   award(players[drawer], Math.min(rules.drawerPoints, Math.floor(rules.drawerPointsMax / (ctx.players.length - 1))))
-  if (isGuessed(state)) endTurn(state, ctx)
+  if (isGuessed(state)) endPhase(state, ctx)
 }

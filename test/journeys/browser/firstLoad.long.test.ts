@@ -100,7 +100,9 @@ describe.skipIf(findChromium() === null)("a guest's first load (skipped without 
     const { errors, page: guest } = await open(link)
     await guest.getByText("3 of 21").waitFor()
     figure(`a light client's scripts before its first view, with ${library}`, total() / 1_000, "KB")
-    await press(guest, "Add 2")
+    await press(founder, "Add 1")
+    await guest.getByText("Your turn").waitFor()
+    await press(guest, "Add 1")
     await founder.getByText("5 of 21").waitFor()
 
     // A move reaches the guest's checkpoint within half a second.
@@ -108,9 +110,9 @@ describe.skipIf(findChromium() === null)("a guest's first load (skipped without 
     await founder.close()
     rest.resolve()
     await press(guest, "Continue without them")
+    await guest.getByText("Your turn").waitFor()
     await press(guest, "Add 1")
-    await guest.getByText("Wait for another player").waitFor()
-    await guest.getByText("5 of 21").waitFor()
+    await guest.getByText("6 of 21").waitFor()
     assert.deepEqual(errors, [])
   })
 

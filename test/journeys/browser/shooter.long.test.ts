@@ -21,6 +21,7 @@ describe.skipIf(findChromium() === null)("the shooter (skipped without Chromium)
       "  moves: {",
       "  replays: { keepMs: 60_000 },\n  moves: {\n    stop: (_, ctx) => ctx.end(),"
     )
+    edit(join(project, "game.ts"), "health = 3", "health = 1000")
     writeFileSync(join(project, "index.html"), `<body style="margin: 0"><script type="module" src="/main.ts"></script>`)
     writeFileSync(
       join(project, "main.ts"),

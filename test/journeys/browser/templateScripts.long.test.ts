@@ -28,7 +28,7 @@ describe.skipIf(findChromium() === null)("npm run dev and npm start (skipped wit
     await press(ada.page, "Add 3")
     await bo.page.getByText("3 of 21").waitFor()
     await press(ada.page, "Add 1")
-    await ada.page.getByText("Wait for another player").waitFor()
+    await ada.page.getByText("It is not your turn").waitFor()
     await press(bo.page, "Add 2")
     await ada.page.getByText("5 of 21").waitFor()
     assert.deepEqual([...ada.errors, ...bo.errors], [])

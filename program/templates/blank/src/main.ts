@@ -9,7 +9,9 @@ const onQueue = (queue: QueuePlace | null) => {
 
 connect({ game, roomList: false, onQueue }).then((room) => {
   room.onError(showError)
-  room.subscribe(({ connection }) => document.querySelector("output")!.value = connection.fault?.message ?? "")
+  room.subscribe(({ connection, turn }) => {
+    document.querySelector("output")!.value = connection.fault?.message ?? (turn?.mine ? "Your turn" : "")
+  })
   room.onView(({ count, lastSeat }) => {
     heading.textContent = count >= 21 ? `Player ${lastSeat} wins!` : `${count} of 21`
     status.textContent = `You are player ${room.seat}.`

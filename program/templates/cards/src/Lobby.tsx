@@ -1,4 +1,4 @@
-import { useMatch, useOptions, usePlayers, useResult, useSeat, useView } from "hostless/react"
+import { useMatch, useOptions, usePlayers, useResult, useSeat } from "hostless/react"
 import { useState } from "react"
 import { rules } from "../cards.ts"
 import game from "../game.ts"
@@ -30,14 +30,13 @@ export const Lobby = ({ room }: RoomProps) => {
   const match = useMatch(room)!
   const players = usePlayers(room)
   const seat = useSeat(room)
-  const points = useView(room)?.points
   const result = useResult(room)
   const { pointsToWin } = useOptions(room)
   const [replay, watch] = useState<string>()
   if (replay !== undefined && replay === result?.replay) return <Replay id={replay} onClose={() => watch(undefined)} />
   const isOpen = match.stage === "lobby" || match.stage === "over"
-  const winner = players.find((player) => player.seat === result?.winner)
-  const title = winner ? `${winner.name} wins with ${points?.[winner.seat]} points` : "Waiting for players"
+  const winner = result?.players.find((player) => player.seat === result.winner)
+  const title = winner ? `${winner.name} wins with ${winner.score} points` : "Waiting for players"
   return (
     <section className="sheet">
       <h2>{isOpen ? title : `Dealing in ${match.secondsLeft ?? 3}…`}</h2>

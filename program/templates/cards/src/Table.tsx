@@ -1,5 +1,14 @@
 import type { Player as Seated } from "hostless/client"
-import { useMoves, useOptions, usePlayers, usePrivateView, useSecondsLeft, useTurn, useView } from "hostless/react"
+import {
+  useConnection,
+  useMoves,
+  useOptions,
+  usePlayers,
+  usePrivateView,
+  useSecondsLeft,
+  useTurn,
+  useView
+} from "hostless/react"
 import { useState } from "react"
 import { follows, isEight, rules, suitOf, suits } from "../cards.ts"
 import type { PrivateView, View } from "../schemas.ts"
@@ -33,6 +42,7 @@ const Player = ({ player, room, view }: RoomProps & { player: Seated; view: View
 const Hand = ({ hand, room, view }: RoomProps & PrivateView & { view: View }) => {
   const { error, moves, pending } = useMoves(room)
   const turnSeconds = useSecondsLeft(room) ?? 0
+  const doubt = useConnection(room).status === "connected" ? "" : "?"
   const pauseSeconds = useSecondsLeft(room, "nextHand") ?? 0
   const turn = useTurn(room)
   const current = usePlayers(room).find(({ seat }) => turn?.seats?.includes(seat))
@@ -56,7 +66,7 @@ const Hand = ({ hand, room, view }: RoomProps & PrivateView & { view: View }) =>
   const isClaiming = isMyTurn && chosen !== null && hand.includes(chosen)
   const prompt = isClaiming
     ? `${isEight(chosen) ? "Play your eight" : `Pass off ${chosen} as an eight`} and ask for`
-    : `Your turn (${turnSeconds} s)${hand.length > 1 ? ". Grey cards are bluffs." : ""}`
+    : `Your turn (${turnSeconds} s${doubt})${hand.length > 1 ? ". Grey cards are bluffs." : ""}`
   const waiting = current ? `Waiting for ${current.name}…` : `Next hand in ${pauseSeconds}…`
   return (
     <>

@@ -13,9 +13,18 @@ const write = (element: Element, text: string) => {
   if (element.textContent !== text) element.textContent = text
 }
 
-const resultOf = ({ players, result, view }: Duel) => {
-  const winner = players.find(({ seat }) => seat === (result ?? view)?.winner)
-  return winner === undefined ? null : winner.self ? "You win" : `${winner.name} wins`
+const winnerOf = ({ players, result, seat, view }: Duel) => {
+  const winner = (result?.players ?? players).find((one) => one.seat === (result ?? view)?.winner)
+  return winner === undefined ? null : winner.seat === seat ? "You win" : `${winner.name} wins`
+}
+
+/** The result still knows a player who has left. */
+const resultOf = (room: Duel) => {
+  const { players = [], voided } = room.result ?? {}
+  const gone = players.find(({ exit, seat }) => exit !== null && seat !== room.seat)
+  const change = players.find(({ seat }) => seat === room.seat)?.ratingChange
+  const points = change ? ` (${change > 0 ? "+" : "−"}${Math.abs(change)})` : ""
+  return voided ? "Match cancelled" : `${gone ? `${gone.name} left. ` : ""}${winnerOf(room) ?? "Draw"}${points}`
 }
 
 const msLeftIn = (room: Duel) => room.timeLeft("endRound") ?? rules.roundMs
@@ -27,7 +36,7 @@ const bannerOf = (room: Duel, view: View | null) => {
   if (stage === "frozen") return "Waiting for a player…"
   if (stage !== "playing" || view === null) return ""
   if (view.phase === "intro") return `Round ${view.round}`
-  if (room.view?.phase === "result") return resultOf(room)?.concat(" the round") ?? "Draw"
+  if (room.view?.phase === "result") return winnerOf(room)?.concat(" the round") ?? "Draw"
   return view.phase === "fight" && msLeftIn(room) > rules.roundMs - 700 ? "Fight!" : ""
 }
 
@@ -44,7 +53,8 @@ const showBars = (room: Duel, { players, view }: Frame<View | null>) => {
     write(bar.querySelector("span")!, "●".repeat(wins).padEnd(room.options.roundsToWin, "○"))
   })
   const isDecided = view?.phase === "result" || room.view?.phase === "result"
-  if (!isDecided) write(byId("clock"), `${Math.ceil(msLeftIn(room) / 1000)}`)
+  const doubt = room.connection.status === "connected" ? "" : "?"
+  if (!isDecided) write(byId("clock"), `${Math.ceil(msLeftIn(room) / 1000)}${doubt}`)
 }
 
 const showSearch = ({ search }: Duel) => {
@@ -66,7 +76,7 @@ const showMenu = (room: Duel) => {
   byId("bots").hidden = opponent !== undefined || isQuickMatch
   byId("ready").hidden = opponent === undefined && !isQuickMatch
   byId("back").hidden = !isQuickMatch
-  write(document.querySelector("h1")!, stage === "over" && resultOf(room) || "Rooftop Duel")
+  write(document.querySelector("h1")!, stage === "over" ? resultOf(room) : "Rooftop Duel")
   if (isQuickMatch && (room.search !== null || opponent === undefined || opponent.bot)) return showSearch(room)
   write(byId("ready"), ready ? "Not ready" : stage === "over" ? "Rematch" : "Ready")
   write(

@@ -1,6 +1,5 @@
 /** Avatars, the scoreboard and the podium. */
-import { usePlayers, useSeat } from "hostless/react"
-import type { View } from "../schemas.ts"
+import { usePlayers, useResult, useSeat } from "hostless/react"
 import { avatars } from "../settings.ts"
 import type { MatchProps, RoomProps } from "./props.ts"
 
@@ -16,20 +15,13 @@ export const Remove = ({ name, room, seat }: RoomProps & { name: string; seat: n
   return <button className="quiet" aria-label={`Remove ${name}`} onClick={remove}>✕</button>
 }
 
-/** Best first. Players with equal scores share a place. */
-const ranked = (players: View["players"]) =>
-  Object.entries(players).map(([seat, player]) => ({
-    ...player,
-    seat: Number(seat),
-    place: 1 + Object.values(players).filter(({ score }) => score > player.score).length
-  })).sort((a, b) => a.place - b.place)
-
 export const Scores = ({ room, view: { drawer, players } }: MatchProps) => {
   const own = useSeat(room)
   const isFirst = usePlayers(room)[0]?.seat === own
+  const all = Object.entries(players).map(([seat, player]) => ({ ...player, seat: Number(seat) }))
   return (
     <ol className="scores people">
-      {ranked(players).map(({ avatar, gained, isAway, name, score, seat, wins }) => (
+      {all.sort((a, b) => b.score - a.score).map(({ avatar, gained, isAway, name, score, seat, wins }) => (
         <li key={seat} data-away={isAway} data-done={gained > 0 && seat !== drawer} data-self={seat === own}>
           <Avatar avatar={avatar} />
           <span className="name">
@@ -45,17 +37,19 @@ export const Scores = ({ room, view: { drawer, players } }: MatchProps) => {
 }
 
 export const Podium = ({ room, view }: MatchProps) => {
-  const all = ranked(view.players)
+  const { players, winners } = useResult(room)!
+  const all = players.filter(({ exit }) => exit === null).sort((a, b) => a.place - b.place)
   const ownSeat = useSeat(room)
   const rest = all.filter(({ seat }, index) => index >= 3 && (index < 8 || seat === ownSeat))
-  const best = all.filter(({ place }) => place === 1).map(({ name }) => name)
   return (
     <section className="podium">
-      <h2>{all.length < 2 ? "Everyone else has left" : best.length > 1 ? "It's a tie!" : `${best[0]} wins!`}</h2>
+      <h2>
+        {all.length < 2 ? "Everyone else has left" : winners.length === 1 ? `${all[0].name} wins!` : "It's a tie!"}
+      </h2>
       <ol>
-        {all.slice(0, 3).map(({ avatar, name, place, score, seat }) => (
+        {all.slice(0, 3).map(({ name, place, score, seat }) => (
           <li key={seat} data-place={place}>
-            <Avatar avatar={avatar} />
+            <Avatar avatar={view.players[seat]?.avatar ?? 0} />
             <span className="name">{name}</span>
             <b>{score}</b>
           </li>

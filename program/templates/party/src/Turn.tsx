@@ -1,5 +1,5 @@
 /** A match that is under way, on the TV and on the phones. */
-import { useMoves, useOptions, usePrivateView, useSeat, useSecondsLeft } from "hostless/react"
+import { useConnection, useMoves, useOptions, usePrivateView, useSeat, useSecondsLeft } from "hostless/react"
 import { type FormEvent, useState } from "react"
 import { rules } from "../settings.ts"
 import { Easel, Paper } from "./Paper.tsx"
@@ -56,7 +56,8 @@ const Choosing = ({ room, view: { drawer, players } }: MatchProps) => {
 export const Turn = ({ room, view }: MatchProps) => {
   const { clue, drawer, guesses, phase, players, round, strokes } = view
   const { rounds } = useOptions(room)
-  const seconds = useSecondsLeft(room, "phase") ?? 0
+  const seconds = useSecondsLeft(room) ?? 0
+  const isUncertain = useConnection(room).status !== "connected"
   const word = usePrivateView(room)?.word
   const seat = useSeat(room)
   const isDrawing = phase === "drawing"
@@ -76,6 +77,7 @@ export const Turn = ({ room, view }: MatchProps) => {
           style={{ "--left": phase === "waiting" ? 0 : seconds / rules.seconds[phase] }}
         >
           {seconds}
+          {isUncertain && "?"}
         </b>
       </div>
       <div className="board">

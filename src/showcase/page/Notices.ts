@@ -38,6 +38,8 @@ export class Notices {
   /** The node that the page has left, until the game is visible again and the banner can explain that. */
   private unexplained: Departure | null = null
   private isExplaining = false
+  /** Whether the latest view is from the node that the page is connected to now. */
+  private isViewFresh = false
   readonly seat = new OwnSeat({ read: Place.heldSeat, write: Place.rememberHeldSeat })
   private readonly measures = new Measures()
   private readonly botDepartures = new BotDepartures()
@@ -53,6 +55,7 @@ export class Notices {
   viewed(nowMs: number): void {
     const view = this.session.details.view
     if (view === null) return
+    this.isViewFresh = true
     this.measures.viewed(view, nowMs)
     this.botDepartures.viewed(view, nowMs)
   }
@@ -111,6 +114,7 @@ export class Notices {
   /** The session has connected to another node. */
   switched(from: Departure): void {
     this.unexplained ??= from
+    this.isViewFresh = false
   }
 
   /** The game may never appear after a move, so the page stops showing the old one. */
@@ -161,7 +165,7 @@ export class Notices {
 
   private get isIntact(): boolean {
     const { epoch, isRollbackOwed, seat } = this.session.details
-    const isSeen = this.changed !== null && epoch !== null && epoch >= this.changed.notice.epoch
+    const isSeen = this.isViewFresh && epoch !== null && epoch >= (this.changed?.notice.epoch ?? 0)
     return isSeen && isRollbackOwed !== true && this.unshown === null && this.seat.isKept(seat)
   }
 
@@ -176,7 +180,7 @@ export class Notices {
       (lastChange.room ?? this.session.details.room) === this.session.details.room
     const atMs = performance.now()
     if (isMissed) this.hostChanged(lastChange, atMs)
-    this.moved = { from: node, to: this.registry.get(state.node)?.name ?? words.halt.thisNode, atMs }
+    this.moved = { from: node, to: this.registry.get(state.node)?.name ?? words.halt.thisNode, atMs, epoch }
   }
 
   /** A room that is only shown behind the lobby must not keep the player from choosing another. */

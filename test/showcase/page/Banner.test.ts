@@ -76,6 +76,11 @@ describe("the banner", () => {
     assert.match(say({ silentMs: waitingAfterMs + 1, host: null })!, /^Lost the host/)
   })
 
+  it("does not blame the host before the page's new node has reported on it", () => {
+    assert.strictEqual(say({ told: false, silentMs: waitingAfterMs + 1 }), "Reconnecting…")
+    assert.strictEqual(say({ told: false, silentMs: waitingAfterMs + 1, host: null }), "Reconnecting…")
+  })
+
   it("names the old and new host, and says that nothing was lost only if that was checked", () => {
     assert.strictEqual(
       say({ changed: change({}) }),
@@ -127,9 +132,13 @@ describe("the banner", () => {
   })
 
   it("explains a move to another node, and shows the host change instead if there was one", () => {
-    const moved = { from: "Ada", to: "Bo", atMs: 0 }
+    const moved = { from: "Ada", to: "Bo", atMs: 0, epoch: 1 }
     assert.match(say({ moved: "arriving", link: { _tag: "connecting" }, silentMs: null })!, /^Reconnecting through/)
-    assert.strictEqual(say({ moved }), "Lost the connection to Ada. You are now connected to Bo.")
+    const connected = "Lost the connection to Ada. You are now connected to Bo."
+    assert.strictEqual(say({ moved }), `${connected} Nothing was lost.`)
+    assert.strictEqual(say({ moved, isIntact: false }), connected)
+    const afterDoubtfulChange = { moved: { ...moved, atMs: 1_000 }, changed: change({ nothingLost: false }) }
+    assert.strictEqual(say(afterDoubtfulChange, goodForMs), connected)
     assert.strictEqual(say({ moved, changed: change({}) }), say({ changed: change({}) }))
     assert.isNull(say({ moved }, goodForMs))
   })

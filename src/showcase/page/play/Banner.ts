@@ -28,6 +28,15 @@ export interface Change {
   readonly to: string
 }
 
+/** The page's change to another node, with the names of both. */
+interface Move {
+  readonly from: string
+  readonly to: string
+  readonly atMs: number
+  /** The last epoch that the page saw through its old node. */
+  readonly epoch: number
+}
+
 export interface Notice {
   readonly text: string
   readonly atMs: number
@@ -57,9 +66,9 @@ export interface Situation {
   /** The latest notice about a moderator action or a bot. */
   readonly measure: Notice | null
   /** Set on a page that has come here from another node. */
-  readonly moved?: "arriving" | { readonly from: string; readonly to: string; readonly atMs: number } | null
+  readonly moved?: "arriving" | Move | null
   readonly changed: Change | null
-  /** Whether the page has seen the new host's game, with the same seat and no undone play. */
+  /** Whether the page has seen the game again since its host or its node changed, with the same seat and no undone play. */
   readonly isIntact: boolean
   /** When the player came back and found the seat gone. */
   readonly seatLostAtMs: number | null
@@ -128,7 +137,9 @@ export const bannerOf = (situation: Situation, nowMs: number): Banner | null => 
   if (link._tag !== "open" || silentMs === null) return null
   if (situation.isReconnecting === true) return wait(words.banner.reconnecting)
   if (silentMs > (isWeak ? loadingAfterMs : waitingAfterMs) || (told && host === null)) {
-    return host === null || !told
+    // The page's own node may have died while the host is fine.
+    if (!told) return wait(words.banner.reconnecting)
+    return host === null
       ? wait(words.banner.hostGone)
       : wait(words.banner.waitingFor, tooSlow.length > 0 ? slowness(tooSlow) : words.banner.noView(host))
   }
@@ -141,7 +152,9 @@ export const bannerOf = (situation: Situation, nowMs: number): Banner | null => 
   if (undone !== null) return undone
   if (changed !== null && nowMs - changed.atMs < goodForMs) return afterChange(changed, situation.isIntact)
   if (moved !== null && nowMs - moved.atMs < goodForMs) {
-    return banner("good", words.banner.moved(moved.from, moved.to), null)
+    const isInDoubt = changed !== null && changed.notice.epoch > moved.epoch && !changed.notice.nothingLost
+    const kept = situation.isIntact && !isInDoubt ? words.banner.nothingLost : null
+    return banner("good", words.banner.moved(moved.from, moved.to), kept)
   }
   if (measure !== null && nowMs - measure.atMs < measureForMs) return banner("good", measure.text, null)
   if (tooSlow.length > 0) return wait(slowness(tooSlow), words.banner.mayStall)

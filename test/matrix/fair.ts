@@ -171,6 +171,16 @@ export const everywhere = {
       assert.deepEqual([ada!.result, ada!.turn, ada!.timeLeft()], [{ winner: 2 }, null, null])
     }),
 
+  "it is nobody's turn until the countdown is over": (way) =>
+    story(way, turnsWith(60_000), null, async (running, world) => {
+      const pages = await joined(running, ["Ada", "Bo"])
+      const [ada] = pages
+      await begin(world, pages, "countdown")
+      assert.deepEqual(ada!.turn, { seats: [1], mine: false })
+      await until(world, "the first turn has not begun", () => ada!.turn!.mine)
+      await ada!.moves.take!()
+    }),
+
   "taps during the countdown, or from the last match, do not count": (way) =>
     story(way, Duel, null, async (running, world) => {
       const pages = await joined(running, ["Ada", "Bo"])

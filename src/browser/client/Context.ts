@@ -11,7 +11,7 @@ import type { ConnectionState, Room, RoomState } from "./Room.ts"
 export interface Turn {
   /** The players who may still move. Null if the game hides them. */
   readonly seats: ReadonlyArray<number> | null
-  /** Whether the local player is one of them. */
+  /** Whether the local player is one of them. False during the countdown, in which nobody may move yet. */
   readonly mine: boolean
 }
 

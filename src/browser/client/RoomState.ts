@@ -173,7 +173,10 @@ export const stateOf = (
 
 const turnOf = (shown: ReceivedView, seat: number | null): Turn | null => {
   const turn = shown.view.context?.turn
-  return turn === undefined ? null : { seats: turn.seats, mine: seat !== null && mayMoveIn(shown, seat) }
+  if (turn === undefined) return null
+  // A move during the countdown is refused as a false start.
+  const hasBegun = shown.view.match?.stage !== "countdown"
+  return { seats: turn.seats, mine: hasBegun && seat !== null && mayMoveIn(shown, seat) }
 }
 
 /** The result that a view shows, with the id of its replay if the ticket is for that match. */

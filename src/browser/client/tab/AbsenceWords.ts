@@ -6,9 +6,9 @@ const english = {
   locale: "en-GB",
   somebody: "another player",
   title: (names: string) => `Waiting for ${names}`,
-  because: "They may have moves that you have not seen. The game resumes as soon as you are connected again.",
+  because: "The game is paused, and resumes as soon as you are all connected again.",
   warning:
-    "If you continue without them, the latest moves may be lost. If they play on too, either their play or yours is undone later.",
+    "If you continue without them, they can miss turns or lose their seats. If they play or have played without you, either their play or yours may be undone later.",
   continue: "Continue without them"
 }
 
@@ -16,9 +16,9 @@ const german: typeof english = {
   locale: "de-DE",
   somebody: "eine weitere Person",
   title: (names) => `Warten auf ${names}`,
-  because: "Dort gibt es vielleicht Züge, die dir fehlen. Das Spiel geht weiter, sobald ihr wieder verbunden seid.",
+  because: "Das Spiel ist pausiert und geht weiter, sobald ihr alle wieder verbunden seid.",
   warning:
-    "Wenn du ohne sie weiterspielst, können die letzten Züge verloren gehen. Spielen auch sie weiter, gehen später ihre Züge oder deine verloren.",
+    "Wenn du ohne sie weiterspielst, können sie Züge verpassen oder ihren Platz verlieren. Falls sie ohne dich spielen oder gespielt haben, können später ihre Züge oder deine verloren gehen.",
   continue: "Ohne sie weiterspielen"
 }
 
@@ -26,9 +26,9 @@ const spanish: typeof english = {
   locale: "es-ES",
   somebody: "otro jugador",
   title: (names) => `Esperando a ${names}`,
-  because: "Puede que tengan jugadas que no has visto. La partida se reanudará en cuanto volváis a conectaros.",
+  because: "La partida está en pausa y se reanudará en cuanto todos volváis a conectaros.",
   warning:
-    "Si continúas sin ellos, las últimas jugadas pueden perderse. Si ellos también siguen jugando, después se desharán sus jugadas o las tuyas.",
+    "Si continúas sin ellos, pueden perder turnos o su plaza. Si juegan o han jugado sin ti, después pueden deshacerse sus jugadas o las tuyas.",
   continue: "Continuar sin ellos"
 }
 

@@ -93,14 +93,17 @@ export class Client {
     readonly clock: Clock,
     token: Token = null,
     versionOf?: Session.Options["versionOf"],
-    { roomList, sender = randomToken() }: Partial<Pick<Session.Options, "roomList" | "sender">> = {}
+    { roomList, sender = randomToken(), skipsEmptyTicks }: Partial<
+      Pick<Session.Options, "roomList" | "sender" | "skipsEmptyTicks">
+    > = {}
   ) {
     this.session = Session.initial({
       versionOf,
       isView,
       foresees: true,
       roomList,
-      sender
+      sender,
+      skipsEmptyTicks
     })
     this.connection = new Connection({
       link: events.link,

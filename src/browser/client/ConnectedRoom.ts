@@ -149,7 +149,7 @@ export class ConnectedRoom implements Room {
       clock,
       setup.token,
       (name) => name === game?.name ? game.version : undefined,
-      { roomList: setup.roomList }
+      { roomList: setup.roomList, skipsEmptyTicks: tab !== null }
     )
     if (game !== undefined && toolsOf(game).load === null) this.use(game)
     this.client.signIn.guest = () => opening.guest(this.client.connection.endpoint?.address)
@@ -164,7 +164,6 @@ export class ConnectedRoom implements Room {
     this.notices = new RoomNotices(this.client, () => this.position.write(), tab?.announce)
     this.position = new PositionWriter({
       ...clock,
-      skipsEmptyTicks: tab !== null,
       session: () => this.client.session,
       unreportedTicks: () => this.notices.unreportedTicks,
       // While a tab's node restarts, its storage may already be that of another match.

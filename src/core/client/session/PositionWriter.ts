@@ -3,8 +3,6 @@ import { mainRoom } from "../../../protocol/ForClients.inlined.ts"
 import { emptyRoomMs } from "../../../protocol/Limits.ts"
 import { equals } from "../../../protocol/SameReign.ts"
 import type { StoredPosition } from "../../../protocol/StoredPosition.ts"
-import type { RoomView } from "../../../protocol/View.ts"
-import { isSame } from "../../data/Same.ts"
 import { positionOf, type PositionStore } from "./Positions.ts"
 import type { Output, State } from "./State.ts"
 import { onlyTicks, type ReceivedView } from "./Views.ts"
@@ -18,10 +16,6 @@ const lastsMs = ({ node, room, seat }: State): number => {
   return seat === null ? 0 : node?.lifetimeMs ?? emptyRoomMs
 }
 
-const differsOnlyInTime = (before: ReceivedView, { own, view }: ReceivedView): boolean =>
-  view.seq >= before.view.seq && isSame(before.view.game, view.game) && isSame(before.own, own)
-  && isSame(before.view, { ...view, seq: before.view.seq, clock: before.view.clock })
-
 /** The player has seen two histories, so the next session owes a notice whichever of them survives. */
 const markUnreported = (store: PositionStore, unreportedTicks: number): void => {
   const stored = store.read()
@@ -29,8 +23,6 @@ const markUnreported = (store: PositionStore, unreportedTicks: number): void => 
 }
 
 export interface Dependencies {
-  /** Set where ticks are shown before they are stored. Losing those in which nothing happened is not worth a notice. */
-  readonly skipsEmptyTicks?: boolean
   readonly session: () => State
   /** The store of the session's room. Null while nothing may be stored. */
   readonly store: () => PositionStore | null
@@ -43,8 +35,6 @@ export interface Dependencies {
 export class PositionWriter {
   private written: StoredPosition | null = null
   private latest: ReceivedView | null = null
-  /** Set while `latest` shows nothing new: the view that last did. */
-  private lastChange: RoomView | null = null
   private isPausing = false
   private isDue = false
 
@@ -53,7 +43,6 @@ export class PositionWriter {
   /** Call it with the session's outputs. */
   handle(output: Output): void {
     if (output._tag === "viewed") return this.viewed(output.shown)
-    if (output._tag === "action-settled") this.lastChange = null
     if (output._tag === "refused" && /^(?:ended|closed|expired)$/.test(output.reason)) this.deps.store()?.write(null)
     else if (output._tag === "action-settled" || output._tag === "set-back") this.write()
     else this.writeSoon()
@@ -73,18 +62,18 @@ export class PositionWriter {
     const { foundedMs } = session.cluster ?? {}
     const { viewedIn: clusterId } = session
     const origin = { ...(foundedMs !== undefined && { foundedMs }), ...(clusterId !== undefined && { clusterId }) }
-    const view = shown === this.latest ? this.lastChange ?? shown.view : shown.view
+    const view = session.lastChange?.position ?? shown.view
     this.written = { ...positionOf(view), untilMs, ...origin, ...(reigns && { reigns }) }
     store.write(this.written)
   }
 
   private viewed(shown: ReceivedView): void {
-    const { deps, lastChange, latest, written } = this
-    const isEmpty = deps.skipsEmptyTicks === true && latest !== null && differsOnlyInTime(latest, shown)
-    this.lastChange = isEmpty ? lastChange ?? latest.view : null
+    const { deps, latest, written } = this
+    const position = deps.session().lastChange?.position ?? shown.view
+    const isEmpty = position.seq < shown.view.seq
     this.latest = shown
-    if (this.isNewReign(shown.view) || (!isEmpty && this.mayShowMove(latest, shown))) this.write()
-    else if (written?.seq !== this.lastChange?.seq) this.writeSoon()
+    if (this.isNewReign(position) || (!isEmpty && this.mayShowMove(latest, shown))) this.write()
+    else if (!isEmpty || written?.seq !== position.seq) this.writeSoon()
   }
 
   /** In a room that idles, one log entry can stand for several ticks, and so hide a move in the count. */

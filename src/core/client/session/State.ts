@@ -16,6 +16,7 @@ import type { ActionChecks } from "../../room/SendableAction.ts"
 import type { Divergence } from "../prediction/Divergence.ts"
 import * as ActionQueue from "./ActionQueue.ts"
 import type * as HeldSeat from "./HeldSeat.ts"
+import type { LastChange } from "./LastChange.ts"
 import * as Losses from "./Losses.ts"
 import type { Played, PositionStore } from "./Positions.ts"
 import type { TokenStore } from "./TokenChain.ts"
@@ -40,6 +41,8 @@ export interface Options {
   readonly foresees?: boolean | undefined
   /** See the option of `connect`. @default true */
   readonly roomList?: boolean | "lobby" | undefined
+  /** Set between tabs, where the loss of ticks in which nothing happened is not reported. */
+  readonly skipsEmptyTicks?: boolean | undefined
   /** A fresh random secret that identifies this session and its actions. */
   readonly sender: SeatToken
 }
@@ -129,6 +132,8 @@ export interface State {
   /** Set while the room admits this client not even as a spectator. */
   readonly isShutOut?: boolean
   readonly losses: Losses.Losses
+  /** Set with `skipsEmptyTicks`, from the room's first view on. */
+  readonly lastChange?: LastChange | undefined
   /** What the player saw of this room in an earlier session, until the first view has been compared with it. */
   readonly played?: Played | undefined
   /** The marks of the shown view's log, and the latest that a node has sent. */

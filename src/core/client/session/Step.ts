@@ -13,6 +13,7 @@ import type { FromNode, ViewBits } from "../../../protocol/ViewBits.ts"
 import * as Divergence from "../prediction/Divergence.ts"
 import * as ActionQueue from "./ActionQueue.ts"
 import * as HeldSeat from "./HeldSeat.ts"
+import * as LastChange from "./LastChange.ts"
 import * as Losses from "./Losses.ts"
 import * as Positions from "./Positions.ts"
 import * as RoomChanges from "./RoomChanges.ts"
@@ -99,6 +100,8 @@ class Draft {
   /** Stores a changed action queue and reports the actions that have ended. */
   settle([actions, settled]: readonly [ActionQueue.ActionQueue, ReadonlyArray<ActionQueue.Settled>]): void {
     if (actions !== this.state.actions) this.set({ actions })
+    const { lastChange, views: { shown } } = this.state
+    if (settled.length > 0 && lastChange && shown) this.set({ lastChange: LastChange.moved(shown) })
     for (const one of settled) this.out({ _tag: "action-settled", ...one })
   }
 
@@ -341,10 +344,15 @@ const fallsBack = (draft: Draft, isWhole: boolean, reason: string): boolean => {
 const showing = (draft: Draft, before: Views.Views, shown: Views.ReceivedView): void => {
   draft.count("views")
   if (shown.epoch !== before.shown?.epoch) draft.resendActions()
-  const { cluster, forkedTicks, nextReigns, played, reigns, viewedIn } = draft.state
+  const { cluster, forkedTicks, lastChange, nextReigns, options, played, reigns, viewedIn } = draft.state
   if (nextReigns !== reigns) draft.set({ reigns: nextReigns, forkedTicks: undefined })
   const ticks = forkedTicks ?? (played && Positions.lostTicks(played, shown.view, foundedMsOf(draft.state))) ??
-    undoneTicks(before.shown, shown)
+    (lastChange && before.shown && LastChange.survives(lastChange, before.shown, shown)
+      ? null
+      : undoneTicks(before.shown, shown))
+  if (options.skipsEmptyTicks === true) {
+    draft.set({ lastChange: LastChange.viewed(ticks === null ? lastChange : undefined, before.shown, shown) })
+  }
   if (ticks !== null) draft.set({ losses: Losses.setBack(draft.state.losses, ticks, draft.nowMs) })
   const [earlier, clusterId] = played === undefined ? [before.shown?.view, viewedIn] : [played, played.clusterId]
   const isUntraced = ticks === null && earlier !== undefined && earlier.seq < shown.view.lineage[0]!.seq

@@ -52,14 +52,22 @@ export const outlives = (latest: RoomState | Pick<Head, "seed" | "seq"> | undefi
   latest !== undefined
   && ("lineage" in latest ? !undoes(latest, before) : latest.seed === before.seed && latest.seq >= before.seq)
 
-/** Whether the events that only `before` has include an action. */
-export const dropsMoves = (after: RoomState, before: RoomState): boolean => {
-  const isDropped = ({ seq }: Pick<Head, "seq">): boolean => {
-    const entry = before.lineage.findLast((one) => one.seq <= seq)
-    return after.seed !== before.seed || (entry !== undefined && !contains(after, { reign: entry.reign, seq }))
-  }
-  return before.receipts?.kept.some(isDropped) === true
+const dropsEvent = (after: RoomState, before: RoomState, seq: Head["seq"]): boolean => {
+  const entry = before.lineage.findLast((one) => one.seq <= seq)
+  return after.seed !== before.seed || (entry !== undefined && !contains(after, { reign: entry.reign, seq }))
 }
+
+/** Whether the events that only `before` has include an action. */
+export const dropsMoves = (after: RoomState, before: RoomState): boolean =>
+  before.receipts?.kept.some(({ seq }) => dropsEvent(after, before, seq)) === true
+
+/**
+ * Whether a loss between tabs affects no person's play and no score. The node then leaves it to each client, which knows
+ * whether its player saw anything happen in those ticks.
+ */
+export const isIdle = (after: RoomState, before: RoomState, { scores }: Lost): boolean =>
+  before.playedAt !== undefined && !dropsEvent(after, before, before.playedAt) && !isFork(after, before) &&
+  scores.every((score) => score.before === score.after)
 
 /** Whether the two logs have different events in one reign, as when two copies of a data directory have hosted it. */
 export const isFork = (after: RoomState, before: RoomState): boolean =>

@@ -156,7 +156,7 @@ export const layer = Layer.scopedContext(
         },
         lost: (room, lost, shown) => {
           failovers.parted(room)
-          undone.shown(shown, lost, rooms.get(room)!.state.seed)
+          undone.shown(shown, lost, rooms.get(room)!.state)
         },
         ended: yield* RoomEnds.make(notices)
       },

@@ -16,7 +16,7 @@ export const droppedMessage = "stored events were dropped, because the room cont
 
 export type UndonePlay = Effect.Effect.Success<ReturnType<typeof make>>
 
-/** The returned functions are synchronous. Call them before the journal gets the snapshot, whose seed is `seed`. */
+/** The returned functions are synchronous. Call them before the journal gets the snapshot. */
 export const make = Effect.fnUntraced(
   function*(notices: PubSub.PubSub<Stream.Stream.Success<ReplicaService["notices"]>>) {
     const game = yield* CurrentGame
@@ -41,9 +41,9 @@ export const make = Effect.fnUntraced(
     return {
       counters,
       /** Play that this process has shown is undone. */
-      shown: (state: RoomState, lost: Lost, seed: number): void => {
-        const { room } = state
-        notices.unsafeOffer({ _tag: "lost", room, lost })
+      shown: (state: RoomState, lost: Lost, after: RoomState): void => {
+        const { room, seed } = after
+        if (!Losses.isIdle(after, state, lost)) notices.unsafeOffer({ _tag: "lost", room, lost })
         log(Effect.logWarning(undoneMessage), state, lost, seed)
       },
       /** Play from before this node's restart is undone. */
@@ -61,7 +61,7 @@ export const make = Effect.fnUntraced(
         // Most crashes of a host leave a tick or two that nobody saw, which are not worth a replay.
         if (!wasAcknowledged) return log(Effect.logInfo(droppedMessage), state, lost, lost.ticks > 2 ? seed : null)
         counters.storedLosses++
-        notices.unsafeOffer({ _tag: "lost", room, lost, wasStored: true })
+        if (!Losses.isIdle(snapshot, state, lost)) notices.unsafeOffer({ _tag: "lost", room, lost, wasStored: true })
         log(Effect.logWarning(undoneMessage), state, lost, seed)
       }
     }

@@ -11,6 +11,9 @@ it("a match that was left stays paused until its players are back", () =>
 
 it("a copy in which only time has passed replaces no moves", () => passes(1, idleCopy("continues", [0, 1])))
 
+it("a player whose last ticks are dropped hears of no rollback if nothing happened in them", () =>
+  passes(1, idleCopy("playing", [0, 1])))
+
 it.each([1, 2])(
   "a reload pauses nothing while another player is there (seed %i)",
   (seed) => passes(seed, reloadAfterLeaving)

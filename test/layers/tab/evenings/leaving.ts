@@ -110,6 +110,12 @@ const expectNotes = async (evening: Evening, notes: string, ...apps: ReadonlyArr
   if (notesOf(apps[0]!) === notes) evening.oracle.fail("playable", "no move is possible")
 }
 
+const expectRollbacks = ({ oracle }: Evening, countMax: number): void => {
+  if (oracle.counts.rollbacks > countMax) {
+    oracle.fail("told", "a rollback was reported for ticks in which nothing happened")
+  }
+}
+
 /**
  * Cy leaves last, and her clock has run for longer than the others' ever will. Ada and Bo continue without her, and move.
  * She then opens the link, makes no move, and `waits` or `continues` alone. Or she comes while they are `playing`.
@@ -123,7 +129,10 @@ export const idleCopy =
     for (const app of two) await move(evening, app)
     await world.sleep(1_000)
     const notes = notesOf(two[0]!)
-    if (cy === "playing") return expectNotes(evening, notes, openIdle(evening, browsers[2]!), ...two)
+    if (cy === "playing") {
+      await expectNotes(evening, notes, openIdle(evening, browsers[2]!), ...two)
+      return expectRollbacks(evening, 0)
+    }
     for (const app of two) {
       evening.close(app)
       await world.sleep(2_000)
@@ -135,6 +144,8 @@ export const idleCopy =
       apps.push(openIdle(evening, browsers[at]!))
     }
     await expectNotes(evening, notes, ...apps)
+    // Only Cy can have seen a match that is replaced.
+    expectRollbacks(evening, cy === "continues" ? 1 : 0)
   }
 
 /** Cy has moved after the others left. They continue without her and make no move, so her moves return with her. */

@@ -239,5 +239,11 @@ export const playOnInClub = async (club: Club, { lines, partyCode }: RecordedClu
 /** Ada's finished matches, as she watches them again. */
 export const replaysInClub = async (club: Club) =>
   Promise.all((await club.replays("Ada")).map(async ({ durationMs, id, players, result }) => (
-    { id, durationMs, players, result, end: await club.watch("Ada", id) }
+    {
+      id,
+      durationMs,
+      players,
+      result: result && { winner: result.winner, winners: result.winners },
+      end: await club.watch("Ada", id)
+    }
   )))

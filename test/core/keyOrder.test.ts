@@ -38,10 +38,11 @@ it.each([["a record", Records], ["unknown data", Schema.Unknown]])(
   }
 )
 
-it("a patch moves only the keys that it must, and only keys that exist", () => {
-  expect(diff({ a: 1, b: 2, c: 3 }, { b: 2, c: 3, a: 1 }, "edits")).toEqual(["o", ["a"], {}])
+it("a patch moves keys in runs, and only if it must", () => {
+  expect(diff({ a: 1, b: 2, c: 3 }, { b: 2, c: 3, a: 1 }, "edits")).toEqual(["o", [1, 2, 0, 1], {}])
   expect(diff({ 1: 1, 3: 1, a: 1 }, { 1: 1, 2: 1, 3: 1, a: 1, b: 1 }, "edits")).toEqual({ 2: 1, b: 1 })
   expect(diff({ a: 1, b: 2 }, { b: 2, a: 1 })).toEqual({})
-  expect(() => apply({ a: 1 }, ["o", ["__proto__"], {}])).toThrow("moves a key")
-  expect([["o", [1], {}], ["o", [], ["o", [], {}]], ["o", []]].some((patch) => isPatch(patch))).toBe(false)
+  expect(() => apply({ a: 1 }, ["o", [0, 1, 0, 1], {}])).toThrow("invalid run")
+  expect([["o", [1], {}], ["o", [-1, 1], {}], ["o", [], ["o", [], {}]], ["o", []]].some((patch) => isPatch(patch)))
+    .toBe(false)
 })

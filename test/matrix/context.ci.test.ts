@@ -70,7 +70,7 @@ inModes(describe)(engines)("%s", (way) => {
       assert.equal(await failureOf(cy.moves.peek()), "refused: You are not playing in this match.")
       await ada.moves.roll(1)
       await world.sleep(payMs + 500)
-      assert.deepEqual([cy.result, cy.options, bo.lobby], [{ winner: 1 }, { goal: 1 }, { chat: ["Cy: Wait"] }])
+      assert.deepEqual([cy.result!.winner, cy.options, bo.lobby], [1, { goal: 1 }, { chat: ["Cy: Wait"] }])
     }))
 
   it("a room without a lobby has options, and its players bring their own", () => {

@@ -130,7 +130,7 @@ describe.each([["one server", ["server"]], ["a cluster", cluster]])("%s", (_, no
         const past = await watch(running, name, id, { tap })
         assert.equal(live[at]!.views.length, 19)
         assert.deepEqual(await toEnd(world, past), live[at])
-        assert.deepEqual([past.seat, past.result, past.match!.stage], [at + 1, { winner: 1 }, "over"])
+        assert.deepEqual([past.seat, past.result!.winner, past.match!.stage], [at + 1, 1, "over"])
         assert.deepEqual(new Set(bytes.match(/secret of \w+? /g)), new Set([`secret of ${name} `]))
       }
     }, { nodes }))
@@ -197,9 +197,9 @@ describe("who may watch", () => {
       await world.sleep(1_000)
       assert.deepEqual(results, [first.id, second.id])
       const matches = await list(running, world, "Bo")
-      assert.deepEqual(matches.map(({ id, result, seat }) => [id, seat, result]), [
-        [second.id, 2, { winner: 1 }],
-        [first.id, 2, { winner: 1 }]
+      assert.deepEqual(matches.map(({ id, result, seat }) => [id, seat, result!.winner]), [
+        [second.id, 2, 1],
+        [first.id, 2, 1]
       ])
       assert.deepEqual(matches[0]!.players, [{ seat: 1, name: "Ada" }, { seat: 2, name: "Bo" }])
       assert.deepEqual(await list(running, world, "Bo", { after: matches[0] }), matches.slice(1))

@@ -10,6 +10,7 @@
 import type { Schema } from "effect"
 import type * as PhaserTypes from "phaser"
 import type { Point, Points } from "../../core/client/smoothing/Smoothing.ts"
+import type { MatchEnd } from "../../games/form/Form.ts"
 import type { Stage as MatchStage } from "../../protocol/Match.ts"
 
 export type { Point, Points } from "../../core/client/smoothing/Smoothing.ts"
@@ -188,6 +189,8 @@ export interface Frame<View = any, PrivateView = any> {
   readonly waiting: boolean
   /** The stage of the match, which the page displays itself. Null for drop-in games, which have no matches. */
   readonly stage: MatchStage | null
+  /** The result of a match that is over. */
+  readonly result?: MatchEnd | null | undefined
   /** A monotonic clock in milliseconds. `passedMs` is the time since the previous frame. */
   readonly nowMs: number
   readonly passedMs: number
@@ -251,8 +254,6 @@ export interface SceneDescription<Input = any, View = any, PrivateView = any> {
   readonly scoreMax?: Told<number | null, View>
   /** For games of matches: the options offered when creating a room. */
   readonly roomOptions?: RoomOptions
-  /** For games of matches: returns the winning seat, or null until there is one. */
-  readonly winner?: (view: View) => number | null
   /**
    * For drop-in games: the whole length of the current break between rounds in milliseconds, or 0 during play. A page whose node
    * has died uses such a break to load another node's page.

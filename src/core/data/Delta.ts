@@ -24,7 +24,7 @@ import { isContainer, own, sameBytes } from "./StateHash.ts"
  * - `[]` removes an object's key (not allowed at the top level or in an array);
  * - an object changes the given keys of an object or indices of an array; `{}` changes nothing;
  * - `["b", difference]` edits bytes (see `ByteDiff`);
- * - `["o", keys, patch]` patches an object, and then moves these keys to its end;
+ * - `["o", runs, patch]` patches an object, and then reorders its keys that are no integers. `runs` is as for an array;
  * - `["a", runs, gap, patch, gap, patch, …]` edits an array. `runs` has the start in the base (−1 for new entries) and
  *   the length of each run of the result. Each patch applies after `gap` unchanged entries, and each new entry has one.
  */
@@ -41,7 +41,7 @@ export type Patch =
   | ArrayEdits
   | { readonly [key: string]: Patch }
 
-type KeyMoves = readonly ["o", keys: ReadonlyArray<string>, patch: { readonly [key: string]: Patch }]
+type KeyMoves = readonly ["o", runs: ReadonlyArray<number>, patch: { readonly [key: string]: Patch }]
 
 type ArrayEdits = readonly ["a", runs: ReadonlyArray<number>, ...changes: ReadonlyArray<unknown>]
 
@@ -135,8 +135,8 @@ const betweenObjects = (base: Values, next: Values, encoding: Encoding): Patch |
   // With no keys in common, replacing the object is smaller than listing the removals.
   if (removed > 0 && kept === 0) return [next]
   const isInOrder = encoding === "stored" || keys.every((key, at) => key === known[at])
-  const moved = isInOrder ? [] : movedKeys(base, next)
-  if (moved.length > 0) return ["o", moved, patch]
+  const runs = isInOrder ? [] : keyRuns(base, next)
+  if (runs.length > 2) return ["o", runs, patch]
   return changed || removed > 0 ? patch : undefined
 }
 
@@ -144,13 +144,12 @@ const betweenObjects = (base: Values, next: Values, encoding: Encoding): Patch |
 const namesOf = (value: Values): ReadonlyArray<string> =>
   Object.keys(value).filter((key) => value[key] !== undefined && !/^(?:0|[1-9]\d{0,8})$/.test(key))
 
-/** The keys that must move to the end. None if the new ones come last, where a patch adds them anyway. */
-const movedKeys = (base: Values, next: Values): ReadonlyArray<string> => {
+/** Where the keys of `next` are in the patched base, which has the new ones last. One run means that they are in order. */
+const keyRuns = (base: Values, next: Values): ReadonlyArray<number> => {
   const names = namesOf(next)
-  let staying = 0
-  for (const name of namesOf(base)) if (name === names[staying]) staying++
-  const moved = names.slice(staying)
-  return moved.some((name) => Object.hasOwn(base, name)) ? moved : []
+  const patched = new Set([...namesOf(base).filter((name) => own(next, name) !== undefined), ...names])
+  const places = new Map([...patched].map((name, at) => [name, at]))
+  return runsOf(names.map((name) => places.get(name)!)).flatMap(({ from, length }) => [from, length])
 }
 
 const betweenArrays = (base: ReadonlyArray<unknown>, next: ReadonlyArray<unknown>): Patch | undefined => {
@@ -240,15 +239,18 @@ const applyAt = (base: unknown, patch: Patch, depthLeft: number, copies: Copies)
     : applyToObject(base as Values, patch, keys, depthLeft - 1, copies)
 }
 
-const applyMoves = (base: unknown, [, keys, patch]: KeyMoves, depthLeft: number, copies: Copies): Values => {
+const applyMoves = (base: unknown, [, runs, patch]: KeyMoves, depthLeft: number, copies: Copies): Values => {
   const value = applyAt(base, patch, depthLeft, copies)
-  if (!isContainer(value) || Array.isArray(value) || !keys.every((key) => Object.hasOwn(value, key))) {
-    throw new PatchMisfit("patch moves a key that the base lacks")
+  if (!isContainer(value) || Array.isArray(value)) throw new PatchMisfit("patch reorders a value that is not an object")
+  const names = namesOf(value as Values)
+  const moved: Array<string> = []
+  for (let run = 0; run < runs.length && moved.length <= names.length; run += 2) {
+    for (const name of names.slice(runs[run], runs[run]! + runs[run + 1]!)) moved.push(name)
   }
-  const moved = new Set(keys)
-  const all = [...Object.keys(value).filter((key) => !moved.has(key)), ...moved]
-  copies?.(32 * all.length)
-  return Object.fromEntries(all.map((key) => [key, (value as Values)[key]]))
+  if (moved.length > names.length) throw new PatchMisfit("patch has an invalid run")
+  const keys = [...new Set([...moved, ...Object.keys(value)])]
+  copies?.(32 * keys.length)
+  return Object.fromEntries(keys.map((key) => [key, (value as Values)[key]]))
 }
 
 const missing = Symbol()
@@ -350,14 +352,17 @@ const isPatchWithin = (value: unknown, depthLeft: number, removable: boolean, is
 
 const isFrom = (least: number, value: unknown): boolean => Number.isInteger(value) && value as number >= least
 
+const isRuns = (runs: unknown, firstStart: number): boolean =>
+  Array.isArray(runs) && runs.length % 2 === 0 &&
+  runs.every((value, at) => isFrom(at % 2 === 0 ? firstStart : 1, value))
+
 const isEdits = ([kind, runs, ...changes]: ReadonlyArray<unknown>, depthLeft: number, isNumber: IsNumber): boolean => {
   if (kind === "b") return runs instanceof Uint8Array && changes.length === 0
   if (kind === "o") {
-    return Array.isArray(runs) && runs.every((key) => typeof key === "string") && changes.length === 1 &&
+    return isRuns(runs, 0) && changes.length === 1 &&
       isContainer(changes[0]) && !Array.isArray(changes[0]) && isPatchWithin(changes[0], depthLeft, false, isNumber)
   }
-  return kind === "a" && depthLeft > 0 && Array.isArray(runs) && runs.length % 2 === 0 && changes.length % 2 === 0
-    && runs.every((value, at) => isFrom(at % 2 === 0 ? -1 : 1, value))
+  return kind === "a" && depthLeft > 0 && isRuns(runs, -1) && changes.length % 2 === 0
     && changes.every((value, at) =>
       at % 2 === 0 ? isFrom(0, value) : isPatchWithin(value, depthLeft - 1, false, isNumber)
     )

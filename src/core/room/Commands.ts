@@ -10,6 +10,8 @@ export type Command =
   | { readonly _tag: "resign"; readonly seat: SeatId }
   /** The match no longer waits for this player. */
   | { readonly _tag: "finish"; readonly seat: SeatId }
+  /** The rules have ended the match. A player whom an earlier command takes out has forfeited it. */
+  | { readonly _tag: "end" }
   /** Also takes away the seat that this hash names. */
   | { readonly _tag: "ban"; readonly hash: TokenHash }
   /** The rules have read a spectator's account, so an erasure has to find the room. */

@@ -19,6 +19,7 @@ import { afterCall, type Applying, around, withResult } from "./Applying.ts"
 import * as Backend from "./BackendEvents.ts"
 import { erased } from "./BackendEvents.ts"
 import { idsOf, isFinished, withFormer, withMention } from "./BackendRecord.ts"
+import type { Command } from "./Commands.ts"
 import { blamedIn } from "./context/RuleNames.ts"
 import { chainInput } from "./InputLedger.ts"
 import * as Match from "./Match.ts"
@@ -285,12 +286,14 @@ const settled = (rules: AnyRules, before: RoomState, { answer, key }: EventOf<"s
     : Actions.unlessOver(rules, afterCall(rules, state, "onAnswer", pending.effect, answer))
 }
 
+const takesOut = ({ _tag }: Command): boolean => _tag === "resign" || _tag === "remove" || _tag === "ban"
+
 /** Carries out the rules' commands in order. A removal calls `leave`, which may return more. */
 const carriedOut = (rules: AnyRules, { commands = [], ...before }: Applying): RoomState => {
   const next = commands.reduce<Applying>((state, command) => {
     if (command._tag === "options") throw new TypeError("The options can change only in the lobby.")
     if (command._tag === "close") return toBeClosed(state)
-    if (command._tag === "alarm" || command._tag === "turn") return state
+    if (command._tag === "alarm" || command._tag === "turn" || command._tag === "end") return state
     if (command._tag === "resign") return Players.resigned(rules, state, command.seat)
     if (command._tag === "finish") return Players.finished(rules, state, command.seat)
     if (command._tag === "start") return Players.started(rules, state, command)
@@ -299,7 +302,7 @@ const carriedOut = (rules: AnyRules, { commands = [], ...before }: Applying): Ro
     if (command._tag === "mention") return withMention(state, command.account)
     if (command._tag === "change") return command.of(state)
     return command._tag === "emit" ? Outbox.emitted(rules, state, command.effect) : Players.ruled(rules, state, command)
-  }, before)
+  }, commands.some(takesOut) ? Results.decided(rules, before, commands) : before)
   return completed(rules, next)
 }
 

@@ -460,6 +460,7 @@ export class Call {
     const checked = data === undefined ? null : check("result's data", data, undefined)
     if (typeof checked === "string") throw new TypeError(`ctx.end: ${checked}`)
     if ((!this.isInMatch("end") && this.occasion.kind !== "migration") || this.result !== null) return
+    if (this.occasion.kind !== "migration") this.ask("end", { _tag: "end" })
     this.timers.clear()
     this.ownTurn = undefined
     this.result = {

@@ -201,7 +201,6 @@ const newPlayer = Effect.fnUntraced(function*({ color, name, room, ui }: Given) 
 /** Holds an idle seat that is ready for every match, and prints one JSON line for each change. */
 const sit = Effect.fnUntraced(function*(room: RoomId, player: Player) {
   const client = yield* GameClient
-  const winnerOf = sceneOf(yield* CurrentGame)?.description.winner
   const held = yield* client.take(room, player)
   yield* Effect.addFinalizer(() => held.leave)
   let previous = ""
@@ -216,7 +215,7 @@ const sit = Effect.fnUntraced(function*(room: RoomId, player: Player) {
     Effect.gen(function*() {
       const { match } = shown.view
       const seat = held.within(shown)
-      const winner = match?.stage === "over" ? winnerOf?.(shown.view.game) ?? null : null
+      const winner = shown.view.context?.result?.winner ?? null
       yield* print({ epoch: shown.epoch, seat, stage: match?.stage ?? null, round: match?.round ?? null, winner })
       const due = match === null || seat === null ? null : Match.due(match, seat, true)
       if (due !== null) yield* held.act(due.act, due.ballot)

@@ -296,6 +296,7 @@ export class Controller {
         host: cluster?.host == null ? null : this.display.nameOf(cluster.host.name),
         silentMs,
         stage: view.match?.stage ?? null,
+        result: view.context?.result,
         passedMs: Math.min(250, now - this.framedAtMs)
       })
     }

@@ -83,8 +83,7 @@ export class RoomDisplay {
       seat,
       wants: this.session.room?.match?.ready ?? false,
       tickRate: node?.tickRate ?? 60,
-      seatsMin: summary?.seatsMin ?? summary?.seatsMax ?? 2,
-      winner: this.field.scene?.winner?.(view.game) ?? null
+      seatsMin: summary?.seatsMin ?? summary?.seatsMax ?? 2
     })
     if (!isSame(shown, this.registry.get(state.match))) this.registry.set(state.match, shown)
   }

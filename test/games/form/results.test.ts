@@ -71,6 +71,15 @@ describe("places", () => {
     expect([room.result.winner, all("exit")[0], room.seats]).toEqual([1, null, [2, 3, 4]])
   })
 
+  it.each(["resign", "remove"])(
+    "put a player last whom the rule takes out with %s before it ends the match",
+    (call) => {
+      const { all, room, run } = matchOf()
+      run(1, (ctx) => (ctx[call](1), ctx.end({ scores: { 1: 9, 2: 1 } })))
+      expect([all("place"), all("left")[0], room.result.winner]).toEqual([[4, 1, 2, 2], call === "remove", 2])
+    }
+  )
+
   it("change nothing in a void match", () => {
     const { all, room, run } = matchOf()
     room.leave(4)

@@ -20,7 +20,7 @@ const viewOf = (match: object): RoomView =>
     match: { ...opened, ...match }
   }) as unknown as RoomView
 
-const around = { seat: 1, wants: false, tickRate: 60, seatsMin: 2, winner: null }
+const around = { seat: 1, wants: false, tickRate: 60, seatsMin: 2 }
 
 describe("the match overlay", () => {
   it("is absent in a drop-in game", () => {
@@ -51,7 +51,8 @@ describe("the match overlay", () => {
 
   it("names the awaited players and the winner", () => {
     assert.deepStrictEqual(matchShown(viewOf({ stage: "frozen", awaited: [2] }), around)!.awaited, ["Bo"])
-    assert.strictEqual(matchShown(viewOf({ stage: "over" }), { ...around, winner: 1 })!.winner?.name, "Ada")
+    const over = { ...viewOf({ stage: "over" }), context: { result: { winner: 1 } } } as RoomView
+    assert.strictEqual(matchShown(over, around)!.winner?.name, "Ada")
   })
 })
 

@@ -8,6 +8,7 @@ import type { SeatId } from "../../../protocol/Ids.ts"
 import type { Stakes } from "../../../protocol/Players.ts"
 import type { Exit, Leaver, MatchResult } from "../../../protocol/Results.ts"
 import type { Envelope } from "../../../protocol/RuleEnvelope.ts"
+import { type Command, noCommands } from "../Commands.ts"
 import * as Outbox from "../Outbox.ts"
 import { isStandIn } from "../queue/Lineups.ts"
 import type { AnyRules, Scores } from "../Rules.ts"
@@ -114,15 +115,38 @@ const endingOf = (rules: AnyRules, state: RoomState): Ending => {
   return { named, finished, scores, shownScores: scores ?? {}, data, isVoid }
 }
 
+/** The rules may take a player out and then end the match, before the room has carried out either. */
+const afterCommands = ({ seats }: RoomState, player: Participant, commands: ReadonlyArray<Command>): Participant => {
+  const { seat } = player
+  const hash = seats.find((one) => one.seat === seat)?.tokenHash
+  const earlier = commands.slice(0, Math.max(0, commands.findIndex(({ _tag }) => _tag === "end")))
+  const left = earlier.some((one) =>
+    one._tag === "remove" ? one.seat === seat : one._tag === "ban" && one.hash === hash
+  )
+  const hasResigned = earlier.some((one) => one._tag === "resign" && one.seat === seat)
+  return {
+    ...player,
+    exit: player.exit ?? (hasResigned ? "resigned" : left ? "left" : null),
+    left: player.left || left
+  }
+}
+
 const isDue = (state: RoomState): boolean =>
   state.leavers !== undefined && (state.match === null ? Outbox.hasResult(state) : state.match.stage === "over")
 
 /** Makes the result if the match has just ended. Call it before a seat goes, so that the result stays as the rules meant it. */
-export const decided = <State extends RoomState>(rules: AnyRules, state: State): State => {
+export const decided = <State extends RoomState>(
+  rules: AnyRules,
+  state: State,
+  commands: ReadonlyArray<Command> = noCommands
+): State => {
   if (!isDue(state)) return state
   const round = state.match?.round ?? 1
   const match = { options: state.options, round, skills: skillsIn(state, round) }
-  return recorded(state, resultOf(participantsIn(state), match, endingOf(rules, state)))
+  return recorded(
+    state,
+    resultOf(participantsIn(state).map((one) => afterCommands(state, one, commands)), match, endingOf(rules, state))
+  )
 }
 
 /** Call it after each event. Without a lobby, a leaver is part of the result only if their leaving has ended the game. */

@@ -174,8 +174,7 @@ class TerminalPlayer {
         seat: this.play.seat,
         wants: this.acts.wants,
         tickRate: this.tickRate,
-        seatsMin: summary?.seatsMin ?? summary?.seatsMax ?? 2,
-        winner: description.winner?.(view.game) ?? null
+        seatsMin: summary?.seatsMin ?? summary?.seatsMax ?? 2
       }),
       fault: this.fault && { ...this.fault, canRestart: this.canRestart },
       banner: halt !== null

@@ -35,7 +35,6 @@ export interface MatchContext {
   readonly wants: boolean
   readonly tickRate: number
   readonly seatsMin: number
-  readonly winner: number | null
 }
 
 export const matchShown = (view: RoomView, around: MatchContext): MatchShown | null => {
@@ -63,7 +62,7 @@ export const matchShown = (view: RoomView, around: MatchContext): MatchShown | n
     wants: around.wants,
     awaited: namesOf(match.awaited),
     absent: namesOf(match.absent),
-    winner: players.find(({ seat }) => seat === around.winner) ?? null
+    winner: players.find(({ seat }) => seat === view.context?.result?.winner) ?? null
   }
 }
 

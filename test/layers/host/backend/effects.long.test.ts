@@ -109,10 +109,28 @@ it.each(["Raft", "runners"] as const)("%s: a match's result names its accounts, 
     rooms[0]!.onError(() => {})
     await world.sleep(3_000)
     const player = (seat: number, name: string, score: number | null) => (
-      { seat, id: `id-${name}`, name, bot: false, score, left: seat < 3 }
+      {
+        seat,
+        id: `id-${name}`,
+        name,
+        bot: false,
+        score,
+        left: seat < 3,
+        exit: seat < 3 ? "left" : null,
+        place: seat < 3 ? 2 : 1,
+        ratingChange: null
+      }
     )
-    const players = [player(1, "Ada", 0), player(2, "Bo", null), player(3, "Cy", 1)]
-    assert.deepEqual(results, [{ round: 1, options: { size: 3 }, winner: 3, players }])
+    const players = [player(1, "Ada", null), player(2, "Bo", null), player(3, "Cy", 1)]
+    assert.deepEqual(results, [{
+      round: 1,
+      options: { size: 3 },
+      winner: 3,
+      winners: [3],
+      rated: false,
+      voided: false,
+      players
+    }])
   })
 })
 

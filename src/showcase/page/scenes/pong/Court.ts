@@ -250,16 +250,20 @@ export class Court extends Part<Look> implements Drawing<PongView> {
     this.stage.announce(own === undefined ? who : `${who} ${words.pong.have(own, view.points)}`)
   }
 
-  private celebrate({ nowMs, players, seat, view }: PongFrame, fresh: boolean): void {
-    if (view.winner === null) return
+  private celebrate({ nowMs, players, result, seat, view }: PongFrame, fresh: boolean): void {
+    // A bot that has replaced a player wins nothing for them.
+    const { winner } = result ?? view
+    if (winner === null) return
     this.over = true
-    const player = players.get(view.winner)
-    const own = view.winner === seat
-    const title = own ? words.pong.youWin : words.pong.wins(player?.name ?? words.scenes.leftPlayer)
+    const player = players.get(winner)
+    const own = winner === seat
+    const title = own
+      ? words.pong.youWin
+      : words.pong.wins((player ?? result?.players.find((one) => one.seat === winner))?.name ?? words.scenes.leftPlayer)
     const all = Object.entries(view.scores).sort(([a, x], [b, y]) =>
-      Number(Number(b) === view.winner) - Number(Number(a) === view.winner) || y - x
+      Number(Number(b) === winner) - Number(Number(a) === winner) || y - x
     )
-    const alone = (view.scores[view.winner] ?? 0) < view.points
+    const alone = (view.scores[winner] ?? 0) < view.points
     const below = alone ? words.pong.othersLeft : all.map(([, score]) => `${score}`).join(" : ")
     const color = player?.color ?? dark.gold
     this.victory.show(title, below, color, nowMs)

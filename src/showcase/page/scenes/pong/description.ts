@@ -18,7 +18,6 @@ export const pongDescription: SceneDescription<PongInput, PongView> = {
   },
   scoreMax: ({ points }) => points > 1 && points <= marksMax ? points : null,
   goal: ({ points }) => words.pong.goal(points),
-  winner: ({ winner }) => winner,
   keys: ({ seats }) => seats === 2 ? words.pong.keysOfTwo : words.pong.keys,
   roomOptions: {
     defaults: { seats: 2, points: 5, absence: "bot" },

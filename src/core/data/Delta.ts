@@ -142,7 +142,7 @@ const betweenObjects = (base: Values, next: Values, encoding: Encoding): Patch |
 
 /** Engines keep integer keys in order by themselves. */
 const namesOf = (value: Values): ReadonlyArray<string> =>
-  Object.keys(value).filter((key) => value[key] !== undefined && !/^(?:0|[1-9]\d{0,8})$/.test(key))
+  Object.keys(value).filter((key) => value[key] !== undefined && String(Number(key) % 0xffff_ffff >>> 0) !== key)
 
 /** Where the keys of `next` are in the patched base, which has the new ones last. One run means that they are in order. */
 const keyRuns = (base: Values, next: Values): ReadonlyArray<number> => {

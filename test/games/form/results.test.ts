@@ -80,6 +80,13 @@ describe("places", () => {
     }
   )
 
+  it("give a loser no rating for being ahead of a leaver, when the winners share a place", () => {
+    const { all, room, run } = matchOf()
+    room.leave(4)
+    run(1, (ctx) => ctx.end({ winners: [1, 2] }))
+    expect(all("ratingChange").map(Math.sign)).toEqual([1, 1, -1, -1])
+  })
+
   it("change nothing in a void match", () => {
     const { all, room, run } = matchOf()
     room.leave(4)

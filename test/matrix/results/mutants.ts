@@ -24,7 +24,7 @@ export const mutants: ReadonlyArray<Mutant<string>> = [
   },
   {
     lacks: "rating a leaver apart from the team",
-    edits: [edit("core/room/results/Ratings.ts", "(own === undefined || hasForfeited(own))", "false")],
+    edits: [edit("core/room/results/Ratings.ts", "player === undefined || hasForfeited(player)", "false")],
     scenario: "teams and turns and breaks and parties and ratings and bots and leavers and rematches and rewinding",
     caughtBy: /^rating/
   }

@@ -1,12 +1,13 @@
 /** How the places of a rated match change its players' skills. */
 import type { SeatId } from "../../../protocol/Ids.ts"
 import type { Skill, Stakes } from "../../../protocol/Players.ts"
+import { groupsOf } from "../../data/Groups.ts"
 import untypedRate from "./OpenSkill.ts"
 import { type Entrant, hasForfeited, sidesOf } from "./Ranking.ts"
 
 type Teams = ReadonlyArray<ReadonlyArray<Skill>>
 
-/** A lower `rank` is better, and equal ones are a draw. */
+/** A lower `rank` is better. */
 const rate = untypedRate as (teams: Teams, options: { readonly rank: ReadonlyArray<number> }) => Teams
 
 export interface SkillChange {
@@ -14,23 +15,59 @@ export interface SkillChange {
   readonly after: Skill
 }
 
-/** Null unless the seat had a skill at the start. A player who has forfeited is rated as if their whole team had come last. */
-export const skillChangeOf = (
-  players: ReadonlyArray<Entrant & { readonly place: number }>,
-  skills: NonNullable<Stakes["skills"]>,
-  seat: SeatId
-): SkillChange | null => {
-  const before = skills.find((one) => one.seat === seat)
+type Placed = Entrant & { readonly place: number }
+type Skills = NonNullable<Stakes["skills"]>
+
+/** The teams' skills after they have finished in this order, which lists their indices. */
+const ratedIn = (teams: Teams, order: ReadonlyArray<number>): Teams =>
+  rate(teams.map((team) => team.map(({ mu, sigma }) => ({ mu, sigma }))), {
+    rank: teams.map((_, at) => order.indexOf(at))
+  })
+
+const meanOf = (skills: ReadonlyArray<Skill>): Skill => ({
+  mu: skills.reduce((sum, { mu }) => sum + mu, 0) / skills.length,
+  sigma: skills.reduce((sum, { sigma }) => sum + sigma, 0) / skills.length
+})
+
+/**
+ * OpenSkill's own ties can give a loser more than the winners who share a place. So equal teams take each of their places once,
+ * and get the mean. A player who has forfeited is rated as if their whole team had come last.
+ */
+const changesOf = (players: ReadonlyArray<Placed>, skills: Skills): ReadonlyMap<SeatId, SkillChange> => {
   const teams = sidesOf(skills)
-  if (before === undefined || teams.length < 2) return null
-  const last = players.length + 1
-  const own = players.find((one) => one.seat === seat)
+  const changes = new Map<SeatId, SkillChange>()
+  if (teams.length < 2) return changes
+  const playerAt = new Map(players.map((one) => [one.seat, one]))
   const places = teams.map((team) =>
-    team.includes(before) && (own === undefined || hasForfeited(own))
-      ? last + 1
-      : Math.min(...team.map((member) => players.find((one) => one.seat === member.seat)?.place ?? last))
+    Math.min(...team.map(({ seat }) => playerAt.get(seat)?.place ?? players.length + 1))
   )
-  const rank = places.map((place) => places.filter((other) => other < place).length)
-  const rated = rate(teams.map((team) => team.map(({ mu, sigma }) => ({ mu, sigma }))), { rank })
-  return { before, after: rated.flat()[teams.flat().indexOf(before)]! }
+  const order = [...teams.keys()].sort((a, b) => places[a]! - places[b]!)
+  const asPlaced = ratedIn(teams, order)
+  for (const tied of groupsOf(order, (at) => places[at]).values()) {
+    const first = order.indexOf(tied[0]!)
+    const outcomes = tied.map((_, turn) =>
+      turn === 0
+        ? asPlaced
+        : ratedIn(teams, order.toSpliced(first, tied.length, ...tied.slice(turn), ...tied.slice(0, turn)))
+    )
+    for (const at of tied) {
+      for (const [member, before] of teams[at]!.entries()) {
+        const player = playerAt.get(before.seat)
+        const own = player === undefined || hasForfeited(player)
+          ? [ratedIn(teams, [...order.filter((other) => other !== at), at])]
+          : outcomes
+        changes.set(before.seat, { before, after: meanOf(own.map((rated) => rated[at]![member]!)) })
+      }
+    }
+  }
+  return changes
+}
+
+/** A result is settled one player at a time. */
+const known = /* @__PURE__ */ new WeakMap<ReadonlyArray<Placed>, ReadonlyMap<SeatId, SkillChange>>()
+
+/** Null unless the seat had a skill at the start. */
+export const skillChangeOf = (players: ReadonlyArray<Placed>, skills: Skills, seat: SeatId): SkillChange | null => {
+  if (!known.has(players)) known.set(players, changesOf(players, skills))
+  return known.get(players)!.get(seat) ?? null
 }

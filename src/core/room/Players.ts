@@ -185,11 +185,14 @@ export const left = (rules: AnyRules, before: Applying, seat: SeatId): Applying 
   return withdrawn(rules, state, { exit: "left", seat, seats: state.seats.filter((record) => record.seat !== seat) })
 }
 
-/** The player keeps the seat, and watches the rest of the match. */
-export const resigned = (rules: AnyRules, state: Applying, seat: SeatId): Applying =>
-  isPlaying(state, seat) && !hasFinished(state, seat)
-    ? withdrawn(rules, state, { exit: "resigned", seat, seats: state.seats })
-    : state
+/** The player keeps the seat, and watches the rest of the match. Of several who resign together, the last one does not win. */
+export const resigned = (rules: AnyRules, state: Applying, seat: SeatId): Applying => {
+  const { leavers, match, seats } = state
+  if (leavers === undefined || !match!.players.includes(seat) || hasFinished(state, seat)) return state
+  if (Match.isOn(match!)) return withdrawn(rules, state, { exit: "resigned", seat, seats })
+  const players = match!.players.filter((one) => one !== seat)
+  return { ...Results.leaving(state, seat, "resigned"), match: { ...match!, players } }
+}
 
 export const finished = (rules: AnyRules, state: Applying, seat: SeatId): Applying =>
   withMatch(rules, state, (match, context) => Match.excused(match, seat, context))

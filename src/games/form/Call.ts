@@ -18,6 +18,7 @@ import type { Account } from "../../protocol/Account.ts"
 import type { RoomSnapshot as RoomState } from "../../protocol/Event.ts"
 import type { SeatId } from "../../protocol/Ids.ts"
 import type { RoomOptions, Stage } from "../../protocol/Match.ts"
+import { isRecord } from "../../protocol/Records.ts"
 import { type Envelope, type Facts, type Timer, type Turn, turnTimer } from "../../protocol/RuleEnvelope.ts"
 import { stateKey } from "../../protocol/StateKey.ts"
 import { copyOf } from "../Mutations.ts"
@@ -96,7 +97,8 @@ export const refused: object = { message: "ctx.refuse has ended the rule. Do not
 
 const isKey = (key: unknown): key is TimerKey => key === null || typeof key === "string" || Number.isFinite(key)
 
-const shown = (value: unknown): string => typeof value === "string" ? JSON.stringify(value) : String(value)
+const shown = (value: unknown): string =>
+  typeof value === "string" || isRecord(value) ? JSON.stringify(value) : String(value)
 
 const isSeat = (seat: unknown): seat is SeatId => Number.isInteger(seat) && seat as number >= 1
 
@@ -138,6 +140,7 @@ export class Call {
   commands: Array<Command> | null = null
   hasReadClock = false
   hasBegunTurn = false
+  hasKnockedOut = false
   forgotten: Array<string> | null = null
   private seats: Envelope["seats"]
   private finished: Envelope["finished"]
@@ -457,6 +460,7 @@ export class Call {
       : winner === undefined && !voided
       ? null
       : this.playersOf("ctx.end: the winner", winner == null ? [] : [winner])
+    if (scores !== null && this.facts.edition !== undefined) this.checkScores(scores)
     const checked = data === undefined ? null : check("result's data", data, undefined)
     if (typeof checked === "string") throw new TypeError(`ctx.end: ${checked}`)
     if ((!this.isInMatch("end") && this.occasion.kind !== "migration") || this.result !== null) return
@@ -471,14 +475,32 @@ export class Call {
     }
   }
 
-  finish(given: number | ReadonlyArray<number> | null | undefined = this.seat, place?: number): void {
+  private checkScores(scores: unknown): void {
+    if (!isRecord(scores)) {
+      throw new TypeError(
+        "ctx.end: scores must be an object by seat, such as { 1: 5, 2: 3 }. Only the rule scores can return a list."
+      )
+    }
+    this.playersOf(
+      "ctx.end: each key of scores",
+      Object.keys(scores).map((key) => /^\d+$/.test(key) ? Number(key) : key)
+    )
+    const wrong = Object.entries(scores).find(([, score]) => score !== undefined && !Number.isFinite(score))
+    if (wrong) {
+      throw new TypeError(`ctx.end: the score of seat ${wrong[0]} must be a number, but is ${shown(wrong[1])}.`)
+    }
+  }
+
+  finish(given: number | ReadonlyArray<number> | null | undefined = this.seat, place?: number | "last"): void {
     const seats = this.exiting("finish", given)
-    if (place !== undefined && !(isSeat(place) && Number.isSafeInteger(place))) {
-      throw new RangeError(`ctx.finish: a place counts from 1, but is ${shown(place)}.`)
+    if (place !== undefined && place !== "last" && !(isSeat(place) && Number.isSafeInteger(place))) {
+      throw new RangeError(`ctx.finish: a place counts from 1, or is "last", but is ${shown(place)}.`)
     }
     if (seats.length === 0) return
     const { finished = [] } = this
-    const taken = place ?? freePlaces(finished, 1)[0]!
+    const free = freePlaces(finished, this.seats.length)
+    const taken = place === "last" ? free.at(-seats.length)! : place ?? free[0]!
+    this.hasKnockedOut ||= place === "last"
     this.finished = [...finished, ...seats.map((seat) => [seat, taken] as const)]
     this.seats = this.seats.filter((seat) => !seats.includes(seat))
     this.playing = null

@@ -163,10 +163,11 @@ export interface Context<Types extends Partial<ContextTypes> = ContextTypes> {
   end(ending?: Ending): void
   /**
    * Gives these players their place in the result, and takes them out of play. They may then leave at no cost, and `leave` does not
-   * run for them. The match ends when nobody is left.
+   * run for them. The match ends when nobody is left. `"last"` knocks them out with the worst free place, and ends
+   * the match once only one player or team remains.
    * @default `ctx.seat`, and the best place that is free
    */
-  finish(seats?: number | ReadonlyArray<number>, place?: number): void
+  finish(seats?: number | ReadonlyArray<number>, place?: number | "last"): void
   /**
    * These players give up and are placed last, but keep their seats for the rematch. The rule `leave` follows.
    * @default `ctx.seat`

@@ -79,13 +79,14 @@ export const moveForEveryone = <Arg, State, Ctx, Sent = Arg>(
  * In a game with `turns`, a move that any player of the match may make at any time.
  * @example
  * ```ts
- * resign: outOfTurn((state, ctx) => ctx.end({ winner: ctx.next(ctx.seat) })),
+ * resign: outOfTurn((state, ctx) => ctx.resign()),
  * offer: outOfTurn(move(Schema.Int, (state, coins) => void (state.offer = coins)))
  * ```
  */
-export const outOfTurn = <State, Ctx, Marks = unknown>(
-  rule: ((state: State, ctx: Ctx) => void) & Marks
-): { (state: State, ctx: Ctx): void } & Pick<Marks, keyof Marks> => marked("outOfTurn", rule, { isOutOfTurn: true })
+export const outOfTurn = <State, Ctx, Sent = null, Parsed = null>(
+  rule: { (state: State, ctx: Ctx): void; readonly "~arg"?: Sent; readonly "~parsed"?: Parsed }
+): { (state: State, ctx: Ctx): void; readonly "~arg": NoInfer<Sent>; readonly "~parsed": NoInfer<Parsed> } =>
+  marked("outOfTurn", rule, { isOutOfTurn: true })
 
 /**
  * A timer that no outage or restore postpones. Unlike the option of `ctx.after`, this also reaches timers that are already running.
@@ -94,9 +95,9 @@ export const outOfTurn = <State, Ctx, Marks = unknown>(
  * timers: { sell: keepsDate((state, ctx) => ctx.end({ winner: state.bidder })) }
  * ```
  */
-export const keepsDate = <State, Ctx, Marks = unknown>(
-  rule: ((state: State, ctx: Ctx) => void) & Marks
-): { (state: State, ctx: Ctx): void } & Pick<Marks, keyof Marks> => marked("keepsDate", rule, { keepsDate: true })
+export const keepsDate = <State, Ctx, Arg = null>(
+  rule: { (state: State, ctx: Ctx): void; readonly "~arg"?: Arg }
+): { (state: State, ctx: Ctx): void; readonly "~arg": NoInfer<Arg> } => marked("keepsDate", rule, { keepsDate: true })
 
 /** The opposite of `Draft`. */
 export type Frozen<A> = A extends Uint8Array | string | number | boolean | null | undefined ? A

@@ -7,10 +7,17 @@ import { stateKey } from "../../protocol/StateKey.ts"
 import type { Outcome } from "../Game.ts"
 import type { Form } from "./Form.ts"
 
+const standingOf = (entry: Extract<Scores, ReadonlyArray<unknown>>[number]): Outcome["standings"][number] => {
+  if (typeof entry !== "object") {
+    throw new TypeError("scores must return an object by seat, or a list of { seat, score }.")
+  }
+  return { seat: entry.seat as SeatId, score: entry.score, gamesWon: entry.gamesWon ?? 0 }
+}
+
 /** A list is in the game's own order, and a record in that of the seats. */
 const standingsOf = (scores: Scores, seats: Envelope["seats"]): Outcome["standings"] =>
   Array.isArray(scores)
-    ? scores.map(({ gamesWon = 0, score, seat }) => ({ seat, score, gamesWon }))
+    ? scores.map(standingOf)
     : seats.map((seat) => ({ seat, score: (scores as Readonly<Record<string, number>>)[seat] ?? 0, gamesWon: 0 }))
 
 /** The first of a ranked list with its equals, or else the players with the highest score. Nobody leads if all are equal. */

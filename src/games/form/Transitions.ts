@@ -5,6 +5,7 @@ import { isContainer } from "../../core/data/StateHash.ts"
 import { type Command, noCommands } from "../../core/room/Commands.ts"
 import { type FactRules, RoomFacts } from "../../core/room/context/RoomFacts.ts"
 import { hasFinished } from "../../core/room/results/Finishers.ts"
+import { sidesOf } from "../../core/room/results/Ranking.ts"
 import { dueMarginMs } from "../../core/room/RoomTime.ts"
 import type { RuleCall, SeatInput, Spectator, Transition } from "../../core/room/Rules.ts"
 import { waitsFor, withoutMover } from "../../core/room/Turns.ts"
@@ -67,6 +68,7 @@ class Progress {
   private refusal: string | null = null
   private hasReadClock = false
   private hasBegunTurn = false
+  private hasKnockedOut = false
   /** The points whose past the rules have given up. */
   private forgotten: ReadonlyArray<string> | null = null
   /** While timers fire, it takes the place of the envelope's list. */
@@ -91,10 +93,9 @@ class Progress {
   /** A deadline that has just fired, or is left from the last match, needs the alarm in any case. */
   result(setsAlarm = false): Transition {
     if (this.refusal !== null) return unchanged(this.first, this.refusal)
+    this.endIfDecided()
     this.passTurns()
-    if (this.envelope.finished !== undefined && this.envelope.seats.length === 0) {
-      this.use("finish", (call) => call.end())
-    }
+    this.endIfDecided()
     if (this.isOver && this.facts.originMs !== undefined && this.facts.edition === undefined) this.decide()
     this.keepPoints()
     if (this.forgotten !== null) this.envelope = this.plan.rewinder!.forgotten(this.envelope, this.forgotten)
@@ -138,6 +139,7 @@ class Progress {
     this.hasReadClock ||= call.hasReadClock
     if (call.refusal !== null) return
     this.hasBegunTurn ||= call.hasBegunTurn
+    this.hasKnockedOut ||= call.hasKnockedOut
     if (call.forgotten !== null) this.forgotten = [...this.forgotten ?? [], ...call.forgotten]
     if (call.commands !== null) this.commands = [...this.commands, ...call.commands]
   }
@@ -226,6 +228,14 @@ class Progress {
     if (inLobby === undefined) return this.run(rule, given, occasion)
     this.runInLobby(rule, given, { ...occasion, kind: "lobby timer" })
     this.refusal = null
+  }
+
+  /** Ends a match in which everybody has finished, or all but one player or team have been knocked out. */
+  private endIfDecided(): void {
+    const { finished, seats } = this.envelope
+    if (finished === undefined || this.isOver || (seats.length > 0 && !this.hasKnockedOut)) return
+    const playing = this.facts.players.filter(({ seat }) => seats.includes(seat))
+    if (sidesOf(playing).length <= 1) this.use("finish", (call) => call.end())
   }
 
   /** Ends a turn that is over, and begins the next. Without players, that waits for the next one who joins. */

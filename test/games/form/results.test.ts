@@ -110,9 +110,19 @@ describe("a finished player", () => {
 
   it("can be knocked out, and the last one standing wins when another leaves", () => {
     const { all, room, run } = matchOf()
-    for (const seat of [2, 4]) run(1, (ctx) => ctx.finish(seat, ctx.players.length))
+    for (const seat of [2, 4]) run(1, (ctx) => ctx.finish(seat, "last"))
     room.leave(1)
     expect([all("place"), room.result.winner]).toEqual([[4, 3, 1, 2], 3])
+  })
+
+  it.each([
+    ["after a finisher", {}, [1, 4, 3, 2]],
+    ["down to one team", teams, [2, 1, 2, 1]]
+  ])("is knocked out %s, which ends the match", (_, members, places) => {
+    const { all, run } = matchOf(members)
+    if (members !== teams) run(1, (ctx) => ctx.finish())
+    for (const seat of members === teams ? [1, 3] : [2, 3]) run(4, (ctx) => ctx.finish(seat, "last"))
+    expect(all("place")).toEqual(places)
   })
 
   it("stays ahead of the one who remains", () => {
@@ -159,7 +169,25 @@ it("a player who resigns is out until the rematch, even with lateJoin", () => {
   expect([run(2, () => {}), room.result]).toEqual([null, null])
 })
 
+it("nobody wins if everybody resigns at once", () => {
+  const { all, room, run } = matchOf()
+  run(1, (ctx) => ctx.resign([1, 2, 3, 4]))
+  expect([new Set(all("exit")), room.result.winners]).toEqual([new Set(["resigned"]), []])
+})
+
+it("rates a large match with many ties", () => {
+  const names = Array.from({ length: 40 }, (_, at) => `P${at}`)
+  const { all, room, run } = matchOf({ players: { min: 40, max: 40 } }, { players: names, queued: true })
+  room.leave(40)
+  run(1, (ctx) => ctx.end({ winner: 1 }))
+  const changes = all("ratingChange")
+  expect([changes[0] > 0, changes[1] <= 0, changes[39] < changes[1]]).toEqual([true, true, true])
+})
+
 it.each([
+  [(ctx: any) => ctx.end({ scores: { Ada: 5 } }), "each key of scores must be the number of a seat, but is \"Ada\""],
+  [(ctx: any) => ctx.end({ scores: [5, 1] }), "scores must be an object by seat"],
+  [(ctx: any) => ctx.end({ scores: { 1: NaN } }), "the score of seat 1 must be a number"],
   [(ctx: any) => ctx.finish(9), "nobody has ever had the seat 9"],
   [(ctx: any) => ctx.finish(1, 0), "a place counts from 1"],
   [(ctx: any) => ctx.resign("1"), "must be the number of a seat"],

@@ -24,6 +24,9 @@ const ratedIn = (teams: Teams, order: ReadonlyArray<number>): Teams =>
     rank: teams.map((_, at) => order.indexOf(at))
   })
 
+/** The work grows with the cube of the teams, so a larger match gets OpenSkill's own ties. */
+const averagedTeamsMax = 32
+
 const meanOf = (skills: ReadonlyArray<Skill>): Skill => ({
   mu: skills.reduce((sum, { mu }) => sum + mu, 0) / skills.length,
   sigma: skills.reduce((sum, { sigma }) => sum + sigma, 0) / skills.length
@@ -41,6 +44,10 @@ const changesOf = (players: ReadonlyArray<Placed>, skills: Skills): ReadonlyMap<
   const places = teams.map((team) =>
     Math.min(...team.map(({ seat }) => playerAt.get(seat)?.place ?? players.length + 1))
   )
+  if (teams.length > averagedTeamsMax) {
+    const rated = rate(teams, { rank: places }).flat()
+    return new Map(teams.flat().map((before, at) => [before.seat, { before, after: rated[at]! }]))
+  }
   const order = [...teams.keys()].sort((a, b) => places[a]! - places[b]!)
   const asPlaced = ratedIn(teams, order)
   for (const tied of groupsOf(order, (at) => places[at]).values()) {

@@ -146,7 +146,8 @@ export const make = Effect.fnUntraced(
     const players = yield* Players
     if (players !== null && (yield* Guests) !== null) {
       // While the players are out of reach, no guest can reach an account's data either.
-      yield* supervised("alias expiry", every(aliasCheckEveryMs, Effect.ignore(expireAliases(players))))
+      const check = Effect.catchAll(expireAliases(players), ({ detail }) => reportPlayers("load", detail))
+      yield* supervised("alias expiry", every(aliasCheckEveryMs, check))
     }
 
     return {

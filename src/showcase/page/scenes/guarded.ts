@@ -16,7 +16,7 @@ export const guarded = (scene: SceneModule, fail: (error: unknown) => void): Sce
   // A game with a lobby may have no view until its first match.
   const ofView = <View, Rest extends Array<unknown>, A>(call: (view: View, ...rest: Rest) => A, neutral: A) =>
     safe((view: View, ...rest: Rest) => view === null ? neutral : call(view, ...rest), neutral)
-  const { aspect, breakMs, goal, keys, scoreMax, standings, track, trackPrivate, winner } = scene
+  const { aspect, breakMs, goal, keys, scoreMax, standings, track, trackPrivate } = scene
   return {
     ...scene,
     game: scene.game,
@@ -28,7 +28,6 @@ export const guarded = (scene: SceneModule, fail: (error: unknown) => void): Sce
     ...(track && { track: ofView(track, {}) }),
     ...(trackPrivate && { trackPrivate: safe(trackPrivate, {}) }),
     ...(breakMs && { breakMs: ofView(breakMs.bind(scene), 0) }),
-    ...(winner && { winner: ofView(winner.bind(scene), null) }),
     mount: safe((stage) => {
       const mounted = scene.mount(stage)
       return {

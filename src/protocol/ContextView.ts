@@ -19,6 +19,10 @@ export const ContextView = Schema.Struct({
     /** Null in a room that the queue has nothing to do with. */
     role: Schema.NullOr(Schema.Literal("waiting", "paired")),
     searching: Schema.Array(SeatId),
+    /** The seats of each party. When its `revision` changes, the room has reset the party's readiness. */
+    parties: optional(Schema.Array(Schema.Struct({ seats: Schema.Array(SeatId), revision: Count }))),
+    /** Set once the room's match is void because a player has cancelled. The others continue their search. */
+    isCancelled: optional(Schema.Literal(true)),
     isRated: Schema.Boolean,
     teams: Schema.Record({ key: Schema.String, value: Count })
   })),

@@ -31,7 +31,7 @@ import { Outbox, salt, Settlement } from "./Outbox.ts"
 import { Pause, Placement } from "./Placement.ts"
 import { bytesUpTo } from "./PlainData.ts"
 import { MatchStart, Team } from "./Players.ts"
-import { Lineup, Queue } from "./Queue.ts"
+import { Lineup, Queue, Roster } from "./Queue.ts"
 import { MatchRequest, OpenRooms } from "./QuickMatch.ts"
 import { ReignCause, ReignRef } from "./Reign.ts"
 import { Leavers, MatchResult, StoredResult } from "./Results.ts"
@@ -442,6 +442,7 @@ export const RoomSnapshot = Schema.Struct({
   isParty: optional(Schema.Literal(true)),
   /** Set if the queue has opened the room for a match. */
   lineup: optional(Lineup),
+  roster: optional(Roster),
   /** Set once the players' records have been loaded for a match. */
   start: optional(MatchStart),
   /** Set from the start of a match until its result is made. */

@@ -94,9 +94,14 @@ export type SeatRefused = typeof SeatRefused.Type
 
 /**
  * The seat's client has disconnected (`away`) or left for good (`leave`). With `load`, the absent player's page is loading from
- * the sender, which need not have served the seat.
+ * the sender, which need not have served the seat. With `graceMs`, the player also cancels a search (see `Cancel`), and with `stay`
+ * that is all.
  */
-export const QuitSeat = Schema.TaggedStruct("quit-seat", { ...ofSeat, for: Schema.Literal("away", "leave", "load") })
+export const QuitSeat = Schema.TaggedStruct("quit-seat", {
+  ...ofSeat,
+  for: Schema.Literal("away", "leave", "load", "stay"),
+  graceMs: optional(Count)
+})
 
 export const InputMessage = Schema.Union(
   SeatInputs,

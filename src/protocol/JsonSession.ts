@@ -192,6 +192,8 @@ export const Ticket = Schema.Struct({
   grant: optional(Grant),
   /** Set if the player is ready: the round that it waits to follow, and the options that it has seen. */
   readyAfter: optional(Count),
-  readyFor: optional(RoomOptions)
+  readyFor: optional(RoomOptions),
+  /** The revision of the player's party. */
+  readyWith: optional(Count)
 })
 export type Ticket = typeof Ticket.Type

@@ -22,8 +22,10 @@ export type PlayerRecord = typeof PlayerRecord.Type
 
 const perSeat = <A, I>(item: Schema.Schema<A, I>) => Schema.Array(item).pipe(Schema.maxItems(4 * seatsMax))
 
-/** The answer to a `load`. */
-export const LoadedRecords = perSeat(Schema.Struct({ seat: SeatId, record: PlayerRecord }))
+/** The answer to a `load`. `isUnrated` is set if two opponents have met too often for another rated match. */
+export const LoadedRecords = perSeat(
+  Schema.Struct({ seat: SeatId, record: PlayerRecord, isUnrated: optional(Schema.Literal(true)) })
+)
 export type LoadedRecords = typeof LoadedRecords.Type
 
 /** Teams count from 1. */
@@ -47,6 +49,10 @@ export const Stakes = Schema.Struct({
   forfeits: optional(perSeat(SeatId))
 })
 export type Stakes = typeof Stakes.Type
+
+/** For each of a player's recent rated matches, oldest first: when it was settled, and the start of each opponent's `PlayerId`. */
+export const Meetings = Schema.Array(Schema.Tuple(Schema.Number, Schema.Array(Schema.String)))
+export type Meetings = typeof Meetings.Type
 
 export const leaderboardPageMax = 100
 

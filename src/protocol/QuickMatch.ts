@@ -5,7 +5,7 @@
 import { Schema } from "effect"
 import { Count, RoomId, Seq } from "./Ids.ts"
 import { RoomOptions } from "./Match.ts"
-import { queueRequests, RequestId } from "./Queue.ts"
+import { Cancel, partyRequests, queueRequests, RequestId } from "./Queue.ts"
 
 export const openRoomsMax = 1_024
 
@@ -42,6 +42,10 @@ export const MatchRequest = Schema.Union(
     atMs: Count
   }),
   Schema.TaggedStruct("report", { ...occupancy, atMs: Count }),
-  ...queueRequests
+  /** The clock has been set back to `atMs`, so the dates beyond it move back too. */
+  Schema.TaggedStruct("set-back", { atMs: Count }),
+  ...queueRequests,
+  ...partyRequests,
+  Cancel
 )
 export type MatchRequest = typeof MatchRequest.Type

@@ -169,7 +169,9 @@ export const JournalRow = Schema.Struct({
   /** Replaces the room's listing, or removes it if it has no `wakeAtMs`. It is not returned with the journal. */
   listing: optional(Listing),
   /** Set if the rows that this one replaces hold an erased account, so that a storage must drop their bytes soon. */
-  erases: optional(Schema.Literal(true))
+  erases: optional(Schema.Literal(true)),
+  /** Set for a finished room of quick match, which even a storage that keeps idle rooms deletes 30 days after its last row. */
+  isSpent: optional(Schema.Literal(true))
 })
 export type JournalRow = typeof JournalRow.Type
 export const JournalRows = Schema.Array(JournalRow)

@@ -72,8 +72,11 @@ export const Inputs = Schema.TaggedStruct("inputs", {
 /** Requests a snapshot, because the client lacks a delta's base or is switching to another view codec. */
 export const Resync = Schema.TaggedStruct("resync", { views, differences })
 
-/** The player gives up the seat. */
-export const Leave = Schema.TaggedStruct("leave", {})
+/** The player gives up the seat. With `isCancel`, that happened before the client had the countdown of the queue's match. */
+export const Leave = Schema.TaggedStruct("leave", { isCancel: optional(Schema.Literal(true)) })
+
+/** The player has stopped searching before the client had that countdown, and keeps the seat. Repeated like an `act`. */
+const Cancel = Schema.TaggedStruct("cancel", {})
 
 /** Measures the round trip. `at` is the client's timestamp, which the pong echoes. */
 export const Ping = Schema.TaggedStruct("ping", {
@@ -168,6 +171,7 @@ export const ClientMessage = Schema.Union(
   Resync,
   Join,
   Leave,
+  Cancel,
   SayAct,
   Open,
   AddBot,

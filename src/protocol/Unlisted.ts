@@ -30,6 +30,12 @@ export const avoidedMax = 8
 export const createQuickRoom = (randomBytes: RandomBytes): RoomId =>
   `quick--${drawn(randomBytes(20)).toLowerCase()}` as RoomId
 
+/** The room of a match that the queue has made. Its first letter is no digit of base 32, so every host can tell it by its name. */
+export const createMatchRoom = (randomBytes: RandomBytes): RoomId =>
+  `quick--u${drawn(randomBytes(19)).toLowerCase()}` as RoomId
+
+export const isMatchRoom = (room: string): boolean => /^quick--u\w{19}$/.test(room)
+
 export const isQuickRoom = (room: string): boolean => /^quick--\w{20}$/.test(room)
 
 /** A UUID is too long for a room's name, so the name holds its 128 bits in base 32. Null if the text is no UUID. */

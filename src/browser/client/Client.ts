@@ -12,7 +12,6 @@ import * as Session from "../../core/client/session/State.ts"
 import { step } from "../../core/client/session/Step.ts"
 import { confirm, renewing, type TokenStore } from "../../core/client/session/TokenChain.ts"
 import { checkBy, type ProblemOf } from "../../core/data/NormalForm.ts"
-import * as Match from "../../core/room/Match.ts"
 import { toolsOf } from "../../games/ClientTools.ts"
 import type { Batch } from "../../protocol/Action.ts"
 import { guardOf } from "../../protocol/described/Description.ts"
@@ -63,7 +62,7 @@ export class Client {
   pingMs: number | null = null
 
   /** What an earlier session was ready for. It applies to the next room that is entered. @internal */
-  wasReady: Pick<Acts.Acts, "options" | "round"> | null = null
+  wasReady: Pick<Acts.Acts, "options" | "revision" | "round"> | null = null
 
   private renewsTokens = true
   private schemas: Schemas = {}
@@ -133,6 +132,19 @@ export class Client {
     return this.acts.wants
   }
 
+  /** Whether the player has said that they are not ready. It outlasts a move to another room. @internal */
+  get hasDeclined(): boolean {
+    return this.acts.hasDeclined
+  }
+
+  /** Whether the player has not seen the countdown of the match that the queue has made. @internal */
+  get mayCancel(): boolean {
+    const view = this.play.shown?.view
+    // A stand-in cannot know what its player has seen, and leaves that to the node's limit.
+    const isUnsure = !this.renewsTokens && view?.match?.stage === "countdown"
+    return view !== undefined && Acts.mayCancel(isUnsure ? { ...this.acts, isCancelling: true } : this.acts, view)
+  }
+
   /** Whether the node would pass a `leave` on to the room's host. @internal */
   get canLeave(): boolean {
     return this.isSeated && this.signIn.failures === 0 && this.cluster?.host !== null
@@ -199,16 +211,17 @@ export class Client {
   enter(room: RoomId, player: Session.Player | null, spectatorName: string, played?: Positions.Played): void {
     if (room !== this.session.room) {
       this.play.enter()
-      this.acts = { ...Acts.initial, ...this.wasReady, wants: this.wasReady !== null }
+      const { hasDeclined } = this.acts
+      this.acts = { ...Acts.initial, ...this.wasReady, hasDeclined, wants: this.wasReady !== null }
       this.wasReady = null
     } else if (player === null) this.play.unseat()
     this.put({ _tag: "enter", room, player, spectatorName, played })
   }
 
   /** Gives up the seat and keeps watching. */
-  leave(): void {
+  leave(isCancel = this.mayCancel): void {
     this.play.unseat()
-    this.put({ _tag: "leave" })
+    this.put({ _tag: "leave", ...isCancel && { isCancel } })
   }
 
   /** @throws ClientError if the input does not match the game's schema or exceeds a limit. */
@@ -270,7 +283,8 @@ export class Client {
   }
 
   setReady(isReady: boolean): void {
-    this.acts = Acts.want(this.acts, isReady)
+    const isCancelling = !isReady && this.mayCancel
+    this.acts = { ...Acts.want(this.acts, isReady), ...isCancelling && { isCancelling } }
     this.attendMatch()
     this.planFlushes()
   }
@@ -309,9 +323,8 @@ export class Client {
   /** Whether the client waits for the node to confirm something. */
   private get hasPending(): boolean {
     const { seat, shown } = this.play
-    const match = shown?.view.match
     return this.play.hasPending || Session.wakeAtMs(this.session) !== null ||
-      (match != null && seat !== null && Match.due(match, seat, this.acts.wants) !== null)
+      (shown !== null && seat !== null && Acts.due(this.acts, shown.view, seat, Infinity)[1] !== null)
   }
 
   private rest(isResting: boolean): void {
@@ -446,7 +459,7 @@ export class Client {
   private attendMatch(isPrompted = false): void {
     const { seat, shown } = this.play
     if (shown?.view.match == null) return
-    this.acts = Acts.viewed(this.acts, shown.view)
+    this.acts = Acts.viewed(this.acts, shown.view, seat)
     if (seat === null) return
     const nowMs = this.clock.nowMs()
     const silentMsMax = heardEveryMs + (this.session.node?.isQuiet ? pingEveryMs : 0)
@@ -456,6 +469,6 @@ export class Client {
     else if (isPrompted || !this.isResting) this.ping(this.pinging.keepAlive(nowMs, silentMsMax))
     const [acts, due] = Acts.due(this.acts, shown.view, seat, nowMs)
     this.acts = acts
-    if (due !== null) this.connection.send({ _tag: "act", ...due })
+    if (due !== null) this.connection.send(due === "cancel" ? { _tag: due } : { _tag: "act", ...due })
   }
 }

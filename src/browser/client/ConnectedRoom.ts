@@ -406,7 +406,15 @@ export class ConnectedRoom implements Room {
     this.close()
   }
 
-  readonly close = (): void => this.end(null)
+  readonly close = (): void => {
+    const { client, isClosed, seating } = this
+    if (!isClosed && client.session.seat !== null) {
+      seating.seats.closed = seating.wanted.room
+      // The vote has been cast, so the match would begin without the player.
+      if (client.mayCancel && client.play.shown?.view.match?.stage === "starting") client.setReady(false)
+    }
+    this.end(null)
+  }
 
   /** Closes the room for good, because of `error` if there is one. */
   end(error: ClientError | null): void {
@@ -512,6 +520,7 @@ export class ConnectedRoom implements Room {
       const { seat, shown } = this.client.play
       if (shown !== null) this.reporter?.viewed(shown.view, seat)
       this.takeTurns(this.client.isReady)
+      this.finder.quick.viewed()
       if (this.isSeatOwed) this.enter()
     }
     this.refresh()

@@ -24,7 +24,7 @@ export interface ContextState<G extends AnyGame> {
   readonly result: MatchEnd | null
   /** Set while the local player is in the game's `queue`. `sinceMs` is when this page saw that begin, as from `Date.now()`. */
   readonly search: { readonly sinceMs: number } | null
-  /** Whether the running or the last match is rated. */
+  /** Whether the running or the last match is rated. Before the first, whether the search is for a rated one. */
   readonly rated: boolean
   /** The options of the current or next match. */
   readonly options: G["~types"]["options"]

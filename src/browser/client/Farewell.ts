@@ -12,7 +12,7 @@ const farewellMs = 30_000
  * closed. The tokens are copied, because the stored ones may soon be those of a later `connect`.
  */
 export const farewellOf = (old: Client, { clock, nodes, seats, tab }: Opening, token?: Token): (() => void) | null => {
-  const { canLeave, session: { options, room, seat } } = old
+  const { canLeave, mayCancel, session: { options, room, seat } } = old
   if (room === null || seat === null) return null
   const endMs = clock.nowMs() + farewellMs
   const retry = { ...seat.retry, isLeaving: true } as const
@@ -42,7 +42,7 @@ export const farewellOf = (old: Client, { clock, nodes, seats, tab }: Opening, t
         output: (output) => {
           if (output._tag === "refused") return stop()
           if (!client.canLeave) return
-          client.leave()
+          client.leave(mayCancel)
           drain(client)
           close()
         }

@@ -1,4 +1,5 @@
 /** Turns an app's `JoinOptions` into a room, with the node's help where they ask for a code or a match. */
+import { mainRoom } from "../../protocol/ForClients.inlined.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import type { ClientMessage, NodeMessage } from "../../protocol/Session.ts"
@@ -57,7 +58,8 @@ export class Finder {
       // The queue may have taken the party to another room since.
       const { room: last, token } = seating.wanted
       const origin = `party ${code ?? ""}`
-      if (resumes && token !== null && isQuickRoom(last) && seats.searched === origin && await arrives(go(last))) return
+      const mayResume = resumes && token !== null && isQuickRoom(last) && seats.searched === origin
+      if (mayResume && await arrives(go(last)) && !this.quick.isOver()) return
       seats.searched = origin
     }
     if (code !== undefined) {
@@ -65,7 +67,16 @@ export class Finder {
       return go(await this.find({ _tag: "existing", room: wanted }))
     }
     if (create === false && room !== undefined) return go(await this.find({ _tag: "existing", room: roomOf(room) }))
-    if (!unlisted && !quickMatch) return this.go(() => seating.choose(given, role))
+    if (!unlisted && !quickMatch) {
+      const { room: last } = seating.wanted
+      const wasSearching = resumes && room === undefined && seats.searched !== null &&
+        (isQuickRoom(last) || last === seats.created)
+      // A waiting room is deleted once it is empty, which is no reason to fail an app that has asked for no room.
+      const isDeleted = ({ reason }: ClientError): boolean => wasSearching && reason === "no-room"
+      return this.go(() => seating.choose(given, role)).catch((error: ClientError) =>
+        isDeleted(error) ? go(mainRoom) : Promise.reject(error)
+      )
+    }
 
     const options = seating.optionsOf(given) ?? {}
     if (unlisted) {

@@ -1,4 +1,5 @@
 /** A client's side of quick match, from the first request until the player's match begins (see `core/host/WaitingRooms`). */
+import { partyOf } from "../../core/client/session/Acts.ts"
 import { isOn, isOpen } from "../../core/room/Match.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
@@ -16,7 +17,7 @@ export const replaced = (): ClientError =>
 
 /** Whether another room may do after this refusal. */
 export const isPassing = ({ reason }: ClientError): boolean =>
-  /^(?:full|started|locked|removed|no-room|expired)$/.test(reason)
+  /^(?:full|started|locked|removed|no-room|expired|ended)$/.test(reason)
 
 interface Requests {
   readonly find: (wanted: Wanted) => Promise<RoomId>
@@ -64,6 +65,22 @@ export class QuickSearch {
     )
   }
 
+  /**
+   * Call it on a return to the room of an earlier search. Returns whether its match has finished without anything to come back
+   * for. A reload still shows a player their result, and a party stays together.
+   */
+  isOver(): boolean {
+    const { client: { play: { seat, shown } }, seating: { seats } } = this
+    const wasClosed = seats.closed === shown?.view.room
+    seats.closed = null
+    if (shown === null) return false
+    const { context, match } = shown.view
+    if (match === null ? context?.result == null : match.stage !== "over") return false
+    if (seat === null) return true
+    if ((partyOf(shown.view, seat)?.seats.length ?? 1) > 1) return false
+    return wasClosed || match?.players.includes(seat) === false
+  }
+
   /** The app has asked for another room. */
   stop(): void {
     this.waiting = this.running = null
@@ -82,12 +99,19 @@ export class QuickSearch {
     const { client: { play: { shown }, session: { actions, room, seat } }, waiting } = this
     if (id !== waiting?.id) return
     this.waiting = null
-    if (room !== waiting.room || result === room || seat === null) return
+    if (room !== waiting.room || seat === null) return
+    if (result === room) return this.viewed()
     // A match needs this client's vote, so none can begin behind a view that shows the lobby.
     const isStarting = shown?.view.match != null && !isOpen(shown.view.match)
     if (isStarting || !this.seating.hasArrived || actions.flight !== null) return this.wait()
     if (typeof result === "string") this.move(result as RoomId)
     else if (result instanceof ClientError && isPassing(result)) this.move(null)
+  }
+
+  /** The room makes a player ready again if another has cancelled their match. */
+  viewed(): void {
+    const { isReady, play: { shown } } = this.client
+    if (isReady && this.waiting === null && shown?.view.context?.queue?.role === "waiting") this.wait()
   }
 
   /** The player has got ready. If the match has begun without them, the search continues. */
@@ -126,10 +150,22 @@ export class QuickSearch {
   }
 
   private move(to: RoomId | null): void {
-    const { client, client: { isReady }, seating: { wanted: { room } } } = this
+    const { client, client: { isReady }, seating: { seats, wanted: { room } } } = this
+    const { seat, shown } = client.play
+    const isQueued = shown?.view.context?.queue !== undefined
+    const isAlone = seats.searched?.startsWith("party") !== true &&
+      ((shown && partyOf(shown.view, seat)?.seats.length) ?? 1) === 1
     this.learnOptions()
+    if (seats.created === room) seats.created = null
+    const arrived = (): void => {
+      const { seat: own, shown: now } = client.play
+      // Ready was meant for the party as it was.
+      const isWhole = client.session.room === to ? now === null || !partyOf(now.view, own)?.revision : isAlone
+      if (isQueued && client.hasDeclined) client.setReady(false)
+      else if (isReady && (isWhole || !isQueued)) client.setReady(true)
+    }
     void this.search(null, to, room).then(
-      () => isReady && client.setReady(true),
+      arrived,
       (error: ClientError) => error.reason !== "cancelled" && this.requests.report(error)
     ).then(() => this.wait())
   }
@@ -152,14 +188,16 @@ export class QuickSearch {
         const room = known ?? await find({ _tag: "quick", options: this.options, token, except })
         onChoice?.()
         const choose = (): void => {
+          // A seat whose token stays in use would otherwise be kept.
+          if (isQueued) this.seating.leave()
           this.seating.choose({ ...given, room, options: undefined }, "play", token)
           if (given === null) this.seating.retry = { isSearch: true }
         }
         const error = await go(choose).then(() => null, (refusal: ClientError) => refusal)
-        if (error === null) return
-        if (!isPassing(error)) throw error
+        if (error === null && (given === null || known === null || !this.isOver())) return
+        if (error !== null && !isPassing(error)) throw error
         if (this.running !== running) throw replaced()
-        if (error.reason === "removed") this.avoid(room)
+        if (error?.reason === "removed") this.avoid(room)
         except = room
       }
     } finally {

@@ -4,6 +4,7 @@
  * - `seat`, a copy for the room that a client enters if it names none.
  * - `created`, the unlisted room that this tab has opened, and `createdWith`, the options that it asked for.
  * - `searched`, the options of this tab's latest quick match.
+ * - `closed`, the room that the app has last closed while it had a seat. A reload closes none.
  * - `seats`, in a storage that outlasts the tab: the seats that a new tab may resume. Seats on a server were listed
  *   there up to 0.4.0, and are now in the `MatchIndex`.
  */
@@ -77,6 +78,14 @@ export class Seats {
 
   set searched(options: string) {
     this.store.write("searched", options)
+  }
+
+  get closed(): RoomId | null {
+    return this.store.read("closed") as RoomId || null
+  }
+
+  set closed(room: RoomId | null) {
+    this.store.write("closed", room ?? "")
   }
 
   tokensOf(room: RoomId): TokenStore {

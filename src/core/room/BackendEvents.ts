@@ -148,6 +148,7 @@ export const imported = (rules: AnyRules, empty: RoomState, bytes: Uint8Array): 
     ...(former && { former }),
     ...(isParty && { isParty }),
     ...(lineup && { lineup }),
+    ...(stored.roster && { roster: stored.roster }),
     ...(start && { start }),
     ...(leavers && { leavers }),
     ...(result && { result }),

@@ -23,14 +23,14 @@ import type { Command } from "./Commands.ts"
 import { blamedIn } from "./context/RuleNames.ts"
 import { chainInput } from "./InputLedger.ts"
 import * as Match from "./Match.ts"
+import * as MatchRequests from "./MatchRequests.ts"
 import * as Moderation from "./Moderation.ts"
 import * as Nonces from "./Nonces.ts"
 import * as Outbox from "./Outbox.ts"
 import * as Pauses from "./Pauses.ts"
 import * as Placement from "./Placement.ts"
 import * as Players from "./Players.ts"
-import * as Queue from "./queue/Queue.ts"
-import * as QuickMatch from "./QuickMatch.ts"
+import { regrouped } from "./queue/Parties.ts"
 import * as EarlierResults from "./results/EarlierResults.ts"
 import * as Results from "./results/Results.ts"
 import * as RoomTime from "./RoomTime.ts"
@@ -93,7 +93,9 @@ export const apply = (
     : event._tag !== "reigned"
   if (isIgnored) return copyOf({ ...state, seq: event.seq })
   const next = event._tag === "tick" ? tick(rules, state, event) : copyOf(applied(rules, state, event))
-  const done = concluded(rules, state, RoomTime.prolonged(rules, next, event), event)
+  const ruled = concluded(rules, state, RoomTime.prolonged(rules, next, event), event)
+  const mayRegroup = state.roster !== undefined && (event._tag !== "tick" || ruled.seats.length !== state.seats.length)
+  const done = mayRegroup ? regrouped(state, ruled) : ruled
   return done === next ? next : copyOf(done)
 }
 
@@ -209,8 +211,7 @@ const dispatched = (rules: AnyRules, next: RoomState, event: Exclude<Event, Even
     case "settled":
       return settled(rules, next, event)
     case "matched":
-      if (Queue.isQueueRequest(event.request)) return Queue.after(rules, next, event.request)
-      return { ...next, fillings: QuickMatch.after(rules, next.fillings ?? [], event.request) }
+      return MatchRequests.after(rules, next, event.request)
     case "ended":
       return ending(next, event.why)
     case "reigned":
@@ -455,6 +456,8 @@ export const hash = (state: RoomState): number => {
     barredEarlier: undefined,
     dated: undefined,
     playedAt: undefined,
+    // Hashing a long queue would delay a tick. The hashes of earlier releases cover theirs, which has no leases.
+    ...(rest.queue?.leases && { queue: undefined }),
     retried: undefined,
     ...(rest.time && { time: Pauses.switched(rest.time, false) }),
     seats: rest.seats.map(({ aliases: _a, current: _, ...record }) => record)

@@ -71,6 +71,7 @@ export interface QueueRules {
   readonly botsAfterMs: number | null
   readonly gap: number
   readonly gapPerSecond: number
+  readonly ratedPerDay: number
 }
 
 /** What servers remember about a game's players. `SavedRules` explains the members. */

@@ -6,7 +6,8 @@ import type { RoomSnapshot as RoomState } from "../../protocol/Event.ts"
 import type { Pending } from "../../protocol/Outbox.ts"
 import type { LoadedRecords, Stakes } from "../../protocol/Players.ts"
 import type { Leaver, StoredResult } from "../../protocol/Results.ts"
-import { hasBots } from "./queue/Lineups.ts"
+import { hasBots, isWaitingRoom, peopleIn } from "./queue/Lineups.ts"
+import { areOpponents } from "./queue/Matchmaker.ts"
 import type { AnyRules } from "./Rules.ts"
 import { firstSkill } from "./SavedData.ts"
 
@@ -23,6 +24,7 @@ export const needsLoad = (before: RoomState, { match, seats }: RoomState): boole
 
 export const withRecords = (state: RoomState, { key, round }: Pending, records: LoadedRecords): RoomState => ({
   ...state,
+  ...state.lineup && records.some(({ isUnrated }) => isUnrated) && { lineup: { ...state.lineup, isUnrated: true } },
   start: { key, round: round + 1 },
   seats: state.seats.map((one) => {
     const record = records.find(({ seat }) => seat === one.seat)?.record
@@ -30,20 +32,26 @@ export const withRecords = (state: RoomState, { key, round }: Pending, records: 
   })
 })
 
-/** Call it as a match begins. Only the first match of a lineup without bots is rated. */
+/** Call it as a match begins. Only the first match of a lineup of strangers without bots is rated. */
 export const withSkills = <State extends RoomState>(rules: AnyRules, state: State): State => {
   const { lineup, match, seats, start } = state
   if (rules.remembers?.isRated !== true || lineup === undefined || hasBots(rules, state)) return state
-  if (match?.round !== 1 || start?.round !== 1) return state
+  if (match?.round !== 1 || start?.round !== 1 || lineup.isUnrated) return state
   const skills = seats.filter(({ seat }) => match.players.includes(seat)).map(({ account, seat, team }) => (
     { seat, ...team !== undefined && { team }, ...account?.record?.skill ?? firstSkill }
   ))
   return { ...state, start: { ...start, skills } }
 }
 
-/** Whether the running or the last match is rated. */
-export const isRated = ({ match, start }: RoomState): boolean =>
-  start?.skills !== undefined && start.round === match?.round
+/** Whether the running or the last match is rated. Before the first, whether its players are searching for a rated one. */
+export const isRated = (rules: Pick<AnyRules, "queue">, state: RoomState): boolean => {
+  const { lineup, match, start } = state
+  if (match?.round !== 0) return start?.skills !== undefined && start.round === match?.round
+  const people = peopleIn(state)
+  if (rules.queue?.isRated !== true || people.some(({ account }) => account === undefined)) return false
+  if (lineup === undefined) return isWaitingRoom(rules, state) && !areOpponents(rules.queue, people.length)
+  return lineup.isUnrated === undefined
+}
 
 /** Null if no player of the result has a record. `known` has the players' rows by their seats. */
 export const stakesOf = (

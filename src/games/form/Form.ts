@@ -98,6 +98,8 @@ export interface QueueOptions {
   readonly gap?: number
   /** How fast that difference grows. @default 25 */
   readonly gapPerSecond?: number
+  /** How many rated matches two accounts can play against each other in 24 hours. `Infinity` lifts the limit. @default 3 */
+  readonly ratedPerDay?: number
 }
 
 /** The members that keep data about each player from match to match. They need `Saved`, and a server with accounts. */

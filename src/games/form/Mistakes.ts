@@ -433,8 +433,8 @@ function* inSaved({ leaderboards = {}, queue, Saved, savedDefaults, savedMigrati
 function* inQueue(form: Form): Iterable<string> {
   const { bot, defaults = {}, queue } = form
   if (queue === undefined) return
-  yield* unknownIn("queue", queue, ["teams", "rated", "botsAfterMs", "gap", "gapPerSecond"])
-  const { rated = false, teams, ...numbers } = queue
+  yield* unknownIn("queue", queue, ["teams", "rated", "botsAfterMs", "gap", "gapPerSecond", "ratedPerDay"])
+  const { rated = false, ratedPerDay, teams, ...numbers } = queue
   const { max } = planOf(form).playersFor(defaults)
   if (typeof rated !== "boolean") yield "queue.rated must be true or false"
   if (teams !== undefined && (!isCountUpTo(teams, max) || teams < 2 || max % teams !== 0)) {
@@ -445,6 +445,11 @@ function* inQueue(form: Form): Iterable<string> {
   }
   if (queue.botsAfterMs !== undefined && bot === undefined) yield "queue.botsAfterMs requires bot"
   if (!rated && (queue.gap ?? queue.gapPerSecond) !== undefined) yield "a gap requires queue.rated"
+  if (ratedPerDay === undefined) return
+  if (!rated) yield "queue.ratedPerDay requires queue.rated"
+  if (ratedPerDay !== Infinity && !(Number.isInteger(ratedPerDay) && ratedPerDay >= 1)) {
+    yield `queue.ratedPerDay is ${ratedPerDay}, but must be an integer from 1, or Infinity`
+  }
 }
 
 function* inForm(form: Form): Iterable<string> {

@@ -7,7 +7,7 @@ export const playerRulesOf = (form: Form): Pick<AnyRules, "queue" | "remembers">
   const { leaderboards = {}, mergeSaved, queue, Saved, savedDefaults, savedMigrations = [], settle } = form
   const { botsAfterMs = null, gap = 100, gapPerSecond = 25, rated: isRated = false, teams = null } = queue ?? {}
   return {
-    ...queue && { queue: { botsAfterMs, gap, gapPerSecond, isRated, teams } },
+    ...queue && { queue: { botsAfterMs, gap, gapPerSecond, isRated, ratedPerDay: queue.ratedPerDay ?? 3, teams } },
     ...(Saved !== undefined || isRated) && {
       remembers: {
         Saved: effectSchema(Saved),

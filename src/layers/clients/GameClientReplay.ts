@@ -48,6 +48,7 @@ const seatIn = (playback: Playback, sequel: Sequel): ServedSeat => ({
   act: (act, ballot) => Effect.sync(() => sequel.append({ _tag: "acted", seat: sequel.seat, act, ballot })),
   present: () => Effect.void,
   leave: Effect.void,
+  cancel: () => Effect.void,
   followSeats: (listener) => Effect.zipRight(Effect.sync(() => listener(sequel.seat)), Effect.never),
   inputNow: () => false,
   action: () => Effect.fail(noActions()),

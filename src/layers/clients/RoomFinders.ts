@@ -3,6 +3,7 @@ import { Clock, Duration, Effect, Layer, Schedule } from "effect"
 import { emptyRoomMs } from "../../core/host/sequencer/Lifecycle.ts"
 import { hasBegun, isBlocked, isLingering, isStalled, mayDisband, moveOf } from "../../core/host/WaitingRooms.ts"
 import { phaseOf } from "../../core/room/Phase.ts"
+import { isAhead } from "../../core/room/queue/ClockSteps.ts"
 import { idOf } from "../../core/room/queue/Lineups.ts"
 import * as Queue from "../../core/room/queue/Queue.ts"
 import * as QuickMatch from "../../core/room/QuickMatch.ts"
@@ -33,7 +34,9 @@ const reportEveryMs = 100
 const checkViewsEveryMs = 1_000
 const planEveryMs = 250
 
-const reportOf = (game: AnyGame, state: RoomState, atMs: number, hasView: boolean): QuickMatch.FillRequest => ({
+type Report = Extract<MatchRequest, { readonly _tag: "report" }>
+
+const reportOf = (game: AnyGame, state: RoomState, atMs: number, hasView: boolean): Report => ({
   _tag: "report",
   room: state.room,
   options: state.options ?? {},
@@ -68,20 +71,21 @@ const makeQuickMatching = Effect.fnUntraced(function*(replica: Rooms, server: Pi
     const atMs = yield* Clock.currentTimeMillis
     const main = replica.now(mainRoom)
     const all = yield* quickRooms
-    const listed = new Set(main?.fillings?.map(({ room }) => room))
+    const listed = new Map(main?.fillings?.filter(({ untilMs }) => untilMs > atMs).map((one) => [one.room, [one]]))
     // No other room's report would matter.
-    const rooms = [...new Set([...yield* joinable, ...[...listed].flatMap((room) => replica.now(room) ?? [])])]
+    const rooms = [...new Set([...yield* joinable, ...[...listed.keys()].flatMap((room) => replica.now(room) ?? [])])]
     if (Math.abs(atMs - unviewable.atMs) >= checkViewsEveryMs) {
       unviewable = { rooms: views.failing(rooms.filter(({ nextSeat }) => nextSeat > 1)), atMs }
+      if (main !== null && isAhead(main, atMs)) yield* submit({ _tag: "set-back", atMs: Math.round(atMs) })
     }
     for (
       const request of main === null
         ? []
         : rooms.map((state) => reportOf(game, state, atMs, !unviewable.rooms.has(state.room)))
     ) {
-      if (QuickMatch.matters(game, main!.fillings ?? [], request)) yield* submit(request)
+      if (QuickMatch.matters(game, listed.get(request.room) ?? [], request)) yield* submit(request)
     }
-    return all.length > 0 || atMs - askedAtMs < QuickMatch.reservedForMs
+    return all.length > 0 || Math.abs(atMs - askedAtMs) < QuickMatch.reservedForMs
   })
 
   /** Follows the main room and reports, for as long as this node has anything to do with quick match. */
@@ -102,9 +106,17 @@ const makeQuickMatching = Effect.fnUntraced(function*(replica: Rooms, server: Pi
     for (let sentAtMs = -Infinity;; yield* Effect.sleep(Duration.millis(reservationCheckEveryMs))) {
       yield* wake
       const atMs = yield* Clock.currentTimeMillis
-      const request = { _tag: "reserve", id, options, except, fresh: createQuickRoom(randomBytes), atMs } as const
-      const waitsIn = Queue.roomOf(shown?.queue, id, options, atMs)
-      const room = waitsIn !== null && waitsIn !== except ? waitsIn : QuickMatch.roomOf(shown?.fillings ?? [], request)
+      const queue = shown?.queue ?? Queue.empty
+      const asked = { _tag: "reserve", id, options, except, fresh: createQuickRoom(randomBytes), atMs } as const
+      const reserved = QuickMatch.roomOf(shown?.fillings ?? [], asked)
+      // The room from which the player has gone to a match would lead back to that match.
+      const request = reserved !== null && Queue.hasWaitedIn(queue, id, reserved, atMs)
+        ? { ...asked, except: reserved }
+        : asked
+      const waitsIn = Queue.roomOf(queue, id, options, atMs)
+      const room = waitsIn !== null && waitsIn !== request.except
+        ? waitsIn
+        : QuickMatch.roomOf(shown?.fillings ?? [], request)
       if (room !== null) return room
       if (shown === null || Math.abs(atMs - sentAtMs) < askAgainMs) continue
       sentAtMs = atMs
@@ -141,7 +153,7 @@ const makeQuickMatching = Effect.fnUntraced(function*(replica: Rooms, server: Pi
       return move.to
     }
   })
-  return { betterRoom, reserve, shown: () => shown, wake }
+  return { betterRoom, reserve, run, shown: () => shown, wake }
 })
 
 const checkEveryMs = 50
@@ -157,8 +169,8 @@ export const make = Effect.fnUntraced(function*(
   }
 ) {
   const game = yield* CurrentGame
-  const { betterRoom, reserve, shown, wake } = yield* makeQuickMatching(replica, server)
-  const queue = Queueing.make({ game, open: rest.open, replica, server, shown, wake })
+  const { betterRoom, reserve, run, shown, wake } = yield* makeQuickMatching(replica, server)
+  const queue = Queueing.make({ game, open: rest.open, replica, run, server, shown, wake })
   const code = Effect.sync(() => roomOfCode(createCode(randomBytes)))
   return RoomFinder.of({
     ...rest,

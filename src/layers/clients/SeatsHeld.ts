@@ -294,11 +294,11 @@ const take = (deps: SeatDeps) =>
 
     const ask = asking(deps, room, player, tenure)
     // Look the seat number up in the log: after a network split heals, the old number may belong to another player.
-    const quit = (why: "away" | "leave") =>
+    const quit = (why: "away" | "leave" | "stay", grace?: { readonly graceMs: number }) =>
       Effect.flatMap(Effect.sync(record), (found) =>
         found?.node !== peerId || !claim.owns(found)
           ? Effect.void
-          : server.submit((reign) => ({ _tag: "quit-seat", reign, room, seat: found.seat, for: why })))
+          : server.submit((reign) => ({ _tag: "quit-seat", reign, room, seat: found.seat, for: why, ...grace })))
     const perform = ([next, wanted]: ReturnType<typeof HeldSeats.look>): Effect.Effect<void> => {
       held = next
       if (wanted !== null) monitor.unsettle(room)
@@ -364,6 +364,14 @@ const take = (deps: SeatDeps) =>
             (nowMs) => perform(HeldSeats.reclaim(held, stands, nowMs, config.repeatMs))
           )
       })
+    const leave = (request: Effect.Effect<void>): Effect.Effect<void> =>
+      Effect.suspend(() => {
+        if (moveMs !== null) return Effect.void
+        held = HeldSeats.left(held)
+        actions.close("the player left the seat")
+        const isHere = (): boolean => record()?.node === peerId
+        return deps.leaving.begin(keyOf(room, tokenHash), { room, isSeated: isHere, request })
+      })
     return {
       seat,
       followSeats: (listener) => numbers.listen(listener),
@@ -378,13 +386,8 @@ const take = (deps: SeatDeps) =>
       action: (action, seen) => actions.send(action, null, seen),
       relay,
       present: (isPresent) => Effect.suspend(() => perform(HeldSeats.present(held, isPresent))),
-      leave: Effect.suspend(() => {
-        if (moveMs !== null) return Effect.void
-        held = HeldSeats.left(held)
-        actions.close("the player left the seat")
-        const isHere = (): boolean => record()?.node === peerId
-        return deps.leaving.begin(keyOf(room, tokenHash), { room, isSeated: isHere, request: quit("leave") })
-      })
+      leave: leave(quit("leave")),
+      cancel: (graceMs, why) => why === "stay" ? quit(why, { graceMs }) : leave(quit(why, { graceMs }))
     } satisfies BareSeat
   })
 

@@ -27,6 +27,8 @@ export interface ServedSeat extends HeldSeat {
   readonly handOver: () => void
   /** Another node is taking the seat. Once it is released, the player is away only if that takes longer. */
   readonly moveOn: (withinMs: number) => void
+  /** Cancels a search (see `protocol/Queue`). To `leave` is delivered as usual, but to `stay` is sent only once. */
+  readonly cancel: (graceMs: number, then: "leave" | "stay") => Effect.Effect<void>
   /** `input` for a socket's callback. Returns false, and does nothing, if that would have to wait. */
   readonly inputNow: (inputs: ReadonlyArray<NumberedInput>, ticks?: ReadonlyArray<number>) => boolean
   /** Forwards a batch to the host once. Repeat it until `resultIn` finds its result. */

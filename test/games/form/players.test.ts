@@ -50,6 +50,8 @@ it.each([
   [{ queue: { teams: 3 } }, "divide players.max"],
   [{ queue: { botsAfterMs: 1 }, bot: undefined }, "requires bot"],
   [{ queue: { rate: true } }, "has no member \"rate\""],
+  [{ queue: { ratedPerDay: 2 } }, "queue.ratedPerDay requires queue.rated"],
+  [{ queue: { rated: true, ratedPerDay: 0 } }, "must be an integer from 1, or Infinity"],
   [{ savedDefaults: {} }, "savedDefaults is invalid"],
   [{ Saved: undefined }, "requires Saved"],
   [{ leaderboards: { rating: () => 0 } }, "rename yours"]

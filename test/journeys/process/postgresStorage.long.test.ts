@@ -13,6 +13,7 @@ import { listingAt } from "../../../src/layers/cluster/runner/RoomJournal.ts"
 import { peerIdOf } from "../../../src/layers/node/virtual/VirtualNode.ts"
 import * as ClusterStoragePostgres from "../../../src/layers/storage/postgres/ClusterStoragePostgres.ts"
 import { copiesListedFromMs } from "../../../src/protocol/ExpiredCopy.ts"
+import { encodeBody } from "../../../src/protocol/Frame.ts"
 import { type Epoch, mainRoom, RoomId, SeatId, Seq } from "../../../src/protocol/Ids.ts"
 import type { Applicant } from "../../../src/protocol/Registry.ts"
 import { createPool } from "../../../src/server/postgres/index.ts"
@@ -302,6 +303,24 @@ describe.skipIf(!hasPostgres)("the PostgreSQL storage (skipped where none is ins
     await open(url)
     await eventually("the cleanup", async () => (await sql("TABLE hostless_journal")).length === 1 || null)
     assert.lengthOf(await works(first.journal(group, mainRoom)), 1)
+  })
+
+  test("deletes no room with a waiting effect", async () => {
+    const { url } = await postgres()
+    const [sql, storage] = [await session(url), await open(url)]
+    const epoch = await takeOver(storage)
+    const named = (name: string) => ({ ...row(epoch, 1), room: name as RoomId })
+    const list = (shard: number, ...rooms: ReadonlyArray<string>) => (
+      { ...named(`\u00d8utbox-${shard}`), bytes: encodeBody(rooms, "msgpack") }
+    )
+    await works(storage.append(group, [named("waiting"), named("done"), list(0, "waiting"), list(1)]))
+    await sql("UPDATE hostless_journal SET written = written - interval '31 days'")
+    await open(url)
+    await eventually("the cleanup", async () => (await sql("TABLE hostless_journal")).length < 4 || null)
+    assert.sameDeepMembers(
+      [...await sql("SELECT room FROM hostless_journal")],
+      [{ room: "waiting" }, { room: "\u00d8utbox-0" }]
+    )
   })
 
   test("deletes no listed room, whatever the database's clock says", async () => {

@@ -3,11 +3,13 @@ import { seedsOr } from "../../setup/soak.ts"
 import { arrivals } from "./arrivals.ts"
 
 it.each(seedsOr([1], 5))(
-  "1,000 arrivals: no party is split, nobody is seated twice or waits too long: seed %s",
+  "1,000 arrivals: no party is split or blocked, nobody is seated twice, and no cancelled search is rated: seed %s",
   async (seed) => {
     const figures = await arrivals(seed, 1_000)
     console.log(`figure: ${JSON.stringify(figures)}`)
-    expect(Math.min(figures.matches / 250, figures.crashes / 15, figures.cancelled / 30)).toBeGreaterThanOrEqual(1)
+    const { absences, cancelled, crashes, lastMoment, matches, reloads } = figures
+    expect(Math.min(matches / 250, crashes / 15, cancelled / 30, lastMoment / 10, reloads / 20, absences / 20))
+      .toBeGreaterThanOrEqual(1)
   },
   900_000
 )

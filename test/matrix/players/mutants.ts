@@ -36,6 +36,18 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     caughtBy: /^stranger/
   },
   {
+    lacks: "clearing Ready when a party changes",
+    edits: [edit("core/room/queue/Parties.ts", "!seats.has(seat)", "true")],
+    scenario: "clears Ready when a friend joins or leaves, and not for a short absence",
+    caughtBy: /^still ready/
+  },
+  {
+    lacks: "a limit on the time in which a cancellation is believed",
+    edits: [edit("core/room/queue/Cancellations.ts", "<= graceMs", "<= Infinity")],
+    scenario: "makes a player forfeit who has seen the countdown, or claims too late not to have",
+    caughtBy: /^believed/
+  },
+  {
     lacks: "keeping a guest's seat from other accounts of its browser",
     edits: [edit("core/client/session/Tenure.ts", "this.player.aliases === undefined ||", "true ||")],
     scenario: "keeps the rooms, seats and replays of all an account's guests, and none for their secrets",

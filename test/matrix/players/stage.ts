@@ -110,6 +110,12 @@ export class Stage {
 
 export const teamOf = ({ players }: Page): number => players.find(({ self }) => self)!.team!
 
+export const codeOf = (page: Page): string => {
+  let found = ""
+  page.offerCode(({ code }) => found = code!)
+  return found
+}
+
 /** Without a thread, whose answers virtual time would not wait for. */
 const databaseIn = (file: string): Layer.Layer<never> =>
   Layer.scoped(
@@ -134,18 +140,22 @@ const servicesOf = (game: AnyGame, file: string): Layer.Layer<never> =>
     Layer.provide([databaseIn(file), Layer.fresh(Supervisor.layer)])
   )
 
+interface StageOptions extends Pick<Options, "limitMs" | "nodes" | "seed"> {
+  readonly hooks?: ServerHooks
+  /** The default is a server's usual limit. Each party waits in a room of its own. */
+  readonly roomsMax?: number
+}
+
 export const staged = async (
   game: AnyGame,
   tell: (stage: Stage) => Promise<void>,
-  { hooks = usualHooks, ...options }: Pick<Options, "limitMs" | "nodes" | "seed"> & { readonly hooks?: ServerHooks } =
-    {}
+  { hooks = usualHooks, roomsMax = ofServer.rooms, ...options }: StageOptions = {}
 ): Promise<void> => {
   const directory = mkdtempSync(join(tmpdir(), "hostless-players-"))
   const file = join(directory, "players.sqlite")
   const replays = game.replays === undefined ? Layer.empty : memoryDatabase().services
   const servicesFor = (rules: AnyGame): Layer.Layer<never> => Layer.merge(servicesOf(rules, file), replays)
-  // A server's usual limit. Each party waits in a room of its own.
-  const release = { roomsMax: ofServer.rooms, services: servicesFor(game) }
+  const release = { roomsMax, services: servicesFor(game) }
   await story(
     "runners",
     game,

@@ -8,16 +8,11 @@ import type { Play } from "../../mutation/Mutant.ts"
 import { reasonOf } from "../cells.ts"
 import { aliasStories } from "./aliasStories.ts"
 import { Doubles, doublesWith } from "./game.ts"
-import { type Page, type Stage, staged, teamOf } from "./stage.ts"
+import { queueStories } from "./queueStories.ts"
+import { codeOf, type Page, type Stage, staged, teamOf } from "./stage.ts"
 
 const four = ["Ada", "Bo", "Cy", "Di"]
 const alone = { nodes: ["server"] }
-
-const codeOf = (page: Page): string => {
-  let found = ""
-  page.offerCode(({ code }) => found = code!)
-  return found
-}
 
 const failing = doublesWith({
   onErase: () => {},
@@ -260,14 +255,14 @@ export const stories = {
       expect([teamOf(ada) === teamOf(bo), ada.rated]).toEqual([true, false])
     }, { ...alone, hooks: { onMatchEnd: () => {} } }),
 
-  "erases a player without force once their party's room is empty": () =>
+  "erases a player without force after their party has moved on": () =>
     staged(Doubles, async ({ open, playing, query, running, search, win }) => {
       const ada = await open("Ada", { party: true, token: "ada" })
       const bo = await open("Bo", { code: codeOf(ada) })
       for (const page of [ada, bo]) page.setReady()
       await playing([ada, bo, await search("Cy"), await search("Di")])
       await win(ada)
-      expect((await running.backend().erase("ada")).rooms).toHaveLength(2)
+      expect((await running.backend().erase("ada")).rooms.map(({ id }) => id)).toEqual([ada.id])
       expect(query("SELECT 1 FROM hostless_players WHERE account = 'ada'")).toEqual([])
     }, alone),
 
@@ -346,7 +341,7 @@ export const stories = {
   }
 }
 
-const all = { ...stories, ...aliasStories }
+const all = { ...stories, ...aliasStories, ...queueStories }
 
 export type Scenario = keyof typeof all
 

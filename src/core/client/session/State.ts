@@ -179,7 +179,7 @@ export type Input =
   /** The client is shutting down, so settle all its actions. */
   | { readonly _tag: "close" }
   /** Give up the seat permanently and continue as a spectator. */
-  | { readonly _tag: "leave" }
+  | { readonly _tag: "leave"; readonly isCancel?: true }
   /** Time has passed. */
   | { readonly _tag: "wake" }
 

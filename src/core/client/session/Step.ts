@@ -160,7 +160,7 @@ export const step = (
     case "leave":
       draft.abandon("player", "the player left the seat")
       draft.set({ seat: null })
-      draft.out({ _tag: "send", message: { _tag: "leave" } })
+      draft.out({ _tag: "send", message: input })
       break
     case "reads":
       draft.set({ codec: input.codec, divergence: Divergence.none })

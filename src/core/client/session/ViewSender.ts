@@ -127,6 +127,8 @@ export class ViewSender {
   readonly own: OwnViews = new OwnViews((feed) => this.messageOf(feed, null, false))
   /** The size of the largest view so far, including a game's view that was passed by reference. */
   largestBytes = 0
+  /** The match's round in the last view sent, if there is one. */
+  sentRound: number | null = null
 
   /** The view that the client is certain to hold when the next one arrives. */
   private base: Base | null = null
@@ -155,6 +157,7 @@ export class ViewSender {
   begin({ newest }: RoomFeed): void {
     this.hasMissedEnd = newest?.view.ended === true
     this.seq = Infinity
+    this.sentRound = null
   }
 
   /** Whether the client has been sent any view of its room. */
@@ -216,6 +219,7 @@ export class ViewSender {
     this.largestBytes = Math.max(this.largestBytes, body.length)
     this.number = head.number
     this.seq = head.view.seq
+    this.sentRound = head.view.match?.round ?? null
     this.hasMissedEnd = false
     this.seat = seat
     this.applied = seat === null ? undefined : head.view.acks[seat]?.[0]

@@ -6,12 +6,12 @@
  * or a missing node. A seat that moves to another device or node without an `away` has not been absent.
  */
 import { roomsMax, type SeatRecord } from "../../../protocol/Event.ts"
-import { mainRoom, type SeatId } from "../../../protocol/Ids.ts"
+import { mainRoom, type RoomId, type SeatId } from "../../../protocol/Ids.ts"
 import { emptyRoomMs } from "../../../protocol/Limits.ts"
-import { codeOfRoom, isQuickRoom } from "../../../protocol/Unlisted.ts"
+import { codeOfRoom, isMatchRoom, isQuickRoom } from "../../../protocol/Unlisted.ts"
 import { isManaged, isUnclaimed } from "../../room/BackendRecord.ts"
-import { isOn, reconnectSeconds } from "../../room/Match.ts"
-import { pendingIn } from "../../room/Outbox.ts"
+import { isOn, isOpen, reconnectSeconds } from "../../room/Match.ts"
+import { hasResult, pendingIn } from "../../room/Outbox.ts"
 import { phaseOf } from "../../room/Phase.ts"
 import { isDeserted } from "../../room/Players.ts"
 import type { AnyRules, RoomState } from "../../room/Room.ts"
@@ -156,6 +156,13 @@ export const hasPlayers = ({ seats }: RoomState): boolean => seats.some(({ awayS
 /** Whether players have only waited here for a quick match. Once they have left, there is nothing to return to. */
 export const isSearch = ({ match, room }: RoomState): boolean => match?.round === 0 && isQuickRoom(room)
 
+/** Whether quick match or the queue has made the room, and nothing in it is under way or waits to be handled. */
+export const isSpent = (state: RoomState): boolean => {
+  const { isParty, match, room, suspended } = state
+  if (!(isParty ?? isQuickRoom(room)) || suspended !== undefined || pendingIn(state).length > 0) return false
+  return match === null ? hasResult(state) : isOpen(match)
+}
+
 /** The room's time at which its lifetime runs out. */
 export const roomEndMs = ({ lifetime }: Rules, state: RoomState): number =>
   lifetime === undefined || state.time === undefined || hasPlayers(state)
@@ -174,8 +181,23 @@ export const suspensionEndMs = ({ lifetime }: Rules, atMs: number): number =>
 
 // ---------------------------------------------------------------- the room limit
 
-/** Why a room is opened or woken: a client has asked for it, or it has a deadline, an expiry or an effect due. */
-export type Demand = "client" | "due"
+/**
+ * Why a room is opened or woken: a client has asked for it, the queue has made its match, or it has a deadline, an expiry or an
+ * effect due.
+ */
+export type Demand = "client" | "match" | "due"
+
+export const demandFor = (room: RoomId): Demand => isMatchRoom(room) ? "match" : "client"
+
+/** The slots below a hard limit that only the queue's matches may take. Each match soon frees its players' waiting rooms. */
+const matchSlots = 32
+
+/** How many rooms clients may open. */
+export const clientRoomsMax = (
+  { queue }: Pick<AnyRules, "queue">,
+  limit: number,
+  hardLimit: number = roomsMax
+): number => queue === undefined ? limit : Math.min(limit, hardLimit - matchSlots)
 
 /** This many suspended rooms do not count towards `--max-rooms`. */
 export const suspendedMax = 256
@@ -185,7 +207,8 @@ export const suspendedIn = (states: Iterable<RoomState>): number =>
 
 /**
  * Whether one more room fits in memory. `suspended` counts those among the open rooms. Work that is due ignores
- * `--max-rooms`, and the protocol's `hardLimit` holds for all.
+ * `--max-rooms`, and the protocol's `hardLimit` holds for all. A match replaces at least one waiting room, so twice the limit is
+ * enough for all of them to be paired at once.
  */
 export const hasSlot = (
   openRooms: number,
@@ -193,6 +216,7 @@ export const hasSlot = (
   limit: number,
   demand: Demand = "client",
   hardLimit: number = roomsMax
-): boolean =>
-  openRooms < hardLimit &&
-  (demand === "due" || openRooms < limit || openRooms - Math.min(suspended(), suspendedMax) < limit)
+): boolean => {
+  const allowed = demand === "due" ? Infinity : demand === "match" ? 2 * limit : limit
+  return openRooms < hardLimit && (openRooms < allowed || openRooms - Math.min(suspended(), suspendedMax) < allowed)
+}

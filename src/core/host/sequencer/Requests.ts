@@ -7,15 +7,15 @@ import type * as Action from "../../../protocol/Action.ts"
 import type { SeatRecord } from "../../../protocol/Event.ts"
 import type { PeerId, SeatId } from "../../../protocol/Ids.ts"
 import type { InputMessage } from "../../../protocol/Input.ts"
+import type { MatchRequest } from "../../../protocol/QuickMatch.ts"
 import { weightOf } from "../../data/codec/Weight.ts"
 import * as Actions from "../../room/Actions.ts"
 import { admits, isFinished } from "../../room/BackendRecord.ts"
 import * as Match from "../../room/Match.ts"
+import * as MatchRequests from "../../room/MatchRequests.ts"
 import * as Moderation from "../../room/Moderation.ts"
 import * as Outbox from "../../room/Outbox.ts"
 import * as Lineups from "../../room/queue/Lineups.ts"
-import * as Queue from "../../room/queue/Queue.ts"
-import * as QuickMatch from "../../room/QuickMatch.ts"
 import type { Draft, RoomState } from "../../room/Room.ts"
 import type { AnyRules } from "../../room/Rules.ts"
 import * as Seats from "../../room/Seats.ts"
@@ -106,6 +106,9 @@ const takeActions = (rules: OrderedRules, state: RoomState, from: PeerId, reques
   return rules.ordering === "committed" ? [taken, { _tag: "tick", inputs: [] }] : [taken]
 }
 
+const matched = (rules: AnyRules, state: RoomState, request: MatchRequest): ReadonlyArray<Draft> =>
+  MatchRequests.matters(rules, state, request) ? [{ _tag: "matched", request }] : []
+
 /** Clients repeat their requests until they see the effect, so most requests produce no event. */
 export const decide = (
   rules: OrderedRules,
@@ -124,18 +127,18 @@ export const decide = (
   if (Outbox.isFull(state) && (request._tag === "actions" || request._tag === "act")) return []
   switch (request._tag) {
     case "match":
-      return (Queue.isQueueRequest(request.request)
-          ? Queue.matters(rules, state, request.request)
-          : QuickMatch.matters(rules, state.fillings ?? [], request.request))
-        ? [{ _tag: "matched", request: request.request }]
-        : []
+      return matched(rules, state, request.request)
     case "take-seat":
       return request.node === from ? seating(rules, state, request) : []
     case "quit-seat": {
-      const { seat } = request
+      const { graceMs, seat } = request
       const record = seatOf(state, from, seat)
       if (record === undefined || request.for === "load") return []
-      if (request.for === "leave") return [{ _tag: "left", seat }]
+      const cancel = graceMs === undefined
+        ? []
+        : matched(rules, state, { _tag: "cancel", seat, graceMs })
+      if (request.for === "stay") return cancel
+      if (request.for === "leave") return [...cancel, { _tag: "left", seat }]
       return record.awaySince === null ? [{ _tag: "away", seat }] : []
     }
     case "act": {

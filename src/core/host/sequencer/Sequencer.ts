@@ -13,6 +13,7 @@ import { postponed } from "../../room/Outages.ts"
 import * as Outbox from "../../room/Outbox.ts"
 import * as Pauses from "../../room/Pauses.ts"
 import { phaseOf } from "../../room/Phase.ts"
+import { isLeftBehind } from "../../room/queue/Parties.ts"
 import type * as Room from "../../room/Room.ts"
 import { indexOfSeat } from "../../room/Seats.ts"
 import { mayIdle } from "../../room/Stepless.ts"
@@ -277,6 +278,7 @@ export class Sequencer {
       const timed = this.timed(state, 1)
       const drafts = timed.length > 0 ? timed : this.absences.due(room, nowMs, keepsSeats)
       if (drafts.length === 0 && isExpired(this.game, state)) return [{ _tag: "ended", why: "expired" }]
+      if (drafts.length === 0 && isLeftBehind(this.game, state)) return [{ _tag: "ended" }]
       const given = takesInputs ? this.nextInputs(room) : []
       rule = "bot"
       if (this.game.ordering !== "committed") {

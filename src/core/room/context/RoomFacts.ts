@@ -5,7 +5,8 @@ import type { RoomOptions } from "../../../protocol/Match.ts"
 import { type Envelope, type Facts, type Timer, type Turn, turnTimer } from "../../../protocol/RuleEnvelope.ts"
 import { isSame } from "../../data/Same.ts"
 import { isFinished } from "../BackendRecord.ts"
-import { isStandIn, isWaitingRoom, searchersIn } from "../queue/Lineups.ts"
+import { isStandIn, isWaitingRoom } from "../queue/Lineups.ts"
+import { searchersIn, seatedParties } from "../queue/Parties.ts"
 import { endIn } from "../results/MatchEnds.ts"
 import { type AnyRules, optionRulesOf } from "../Rules.ts"
 import { isRated } from "../Stakes.ts"
@@ -104,7 +105,9 @@ const turnView = (turn: Turn, tickRate: number, room: RoomState): NonNullable<Co
 const queueView = (rules: FactRules, room: RoomState): NonNullable<ContextView["queue"]> => ({
   role: isWaitingRoom(rules, room) ? "waiting" : room.lineup === undefined ? null : "paired",
   searching: searchersIn(rules, room),
-  isRated: isRated(room),
+  ...room.roster && { parties: seatedParties(room) },
+  ...room.lineup?.isCancelled && { isCancelled: true },
+  isRated: isRated(rules, room),
   teams: Object.fromEntries(room.seats.flatMap(({ seat, team }) => team === undefined ? [] : [[seat, team]]))
 })
 

@@ -2,19 +2,17 @@
 import type { RoomSnapshot as RoomState, SeatRecord } from "../../../protocol/Event.ts"
 import type { SeatId, TokenHash } from "../../../protocol/Ids.ts"
 import type { RoomOptions } from "../../../protocol/Match.ts"
-import type { Party } from "../../../protocol/Queue.ts"
 import { isQuickRoom } from "../../../protocol/Unlisted.ts"
 import { isOn, isOpen } from "../Match.ts"
 import { playerColors, unlike } from "../PlayerColors.ts"
 import type { AnyRules } from "../Rules.ts"
-import { ratingOf } from "../SavedData.ts"
 import { formerHashes, limit, type Taker } from "../Seats.ts"
 import { digest } from "../SeatTokens.ts"
 
 /** How long the players of a lineup have to arrive and be ready. */
 export const arrivalMs = 10_000
-/** How long a pairing tells its players where to go. For that long, a party waits for a member who is on the way. */
-export const pairedForMs = 30_000
+/** The clocks of two nodes may differ by this much. A date further ahead shows that a clock has been set back. */
+export const skewMs = 2_000
 
 export const idOf = (tokenHash: TokenHash): string => tokenHash.slice(0, 16)
 
@@ -28,16 +26,16 @@ export const partyMax = (rules: AnyRules, options: RoomOptions | null): number =
 
 const membersOf = ({ lineup }: RoomState): ReadonlyArray<string> => lineup?.parties.flatMap((one) => one.members) ?? []
 
-const peopleIn = ({ seats }: RoomState): ReadonlyArray<SeatRecord> => seats.filter(({ profile }) => !profile.bot)
+export const peopleIn = ({ seats }: RoomState): ReadonlyArray<SeatRecord> => seats.filter(({ profile }) => !profile.bot)
 
 /** A guest who has signed in is still known by the hash that the queue has seen. */
-const isAmong = (members: ReadonlyArray<string>, { aliases = [], tokenHash }: SeatRecord): boolean =>
+export const isAmong = (members: ReadonlyArray<string>, { aliases = [], tokenHash }: SeatRecord): boolean =>
   [tokenHash, ...aliases].some((hash) => members.includes(idOf(hash)))
 
 export const isInLineup = (state: RoomState, hash: TokenHash): boolean => membersOf(state).includes(idOf(hash))
 
 export const hasBots = (rules: AnyRules, state: RoomState): boolean =>
-  membersOf(state).length < limit(rules, state.options)
+  state.lineup?.isShortHanded !== true && membersOf(state).length < limit(rules, state.options)
 
 /** Whether this is a bot of the queue. It has no client, so the room counts it as away, and the host plays for it. */
 export const isStandIn = ({ lineup }: RoomState, { bot }: { readonly bot?: boolean }): boolean =>
@@ -64,7 +62,8 @@ export const refusalOf = (
       : null
   }
   if (!isWaitingRoom(rules, state)) return null
-  return profile.bot ? "locked" : state.seats.length >= partyMax(rules, state.options) ? "full" : null
+  const hasMovedOn = state.roster?.departures.length && state.roster.parties[0]!.members.length === 0
+  return profile.bot || hasMovedOn ? "locked" : state.seats.length >= partyMax(rules, state.options) ? "full" : null
 }
 
 /** Whether the lineup's first match is overdue, or there will be no rematch. */
@@ -72,44 +71,19 @@ export const isDueToDisband = (rules: AnyRules, state: RoomState, atMs: number):
   const { lineup, match } = state
   if (lineup === undefined || lineup.isDisbanded || match === null || !isOpen(match)) return false
   return match.round === 0
-    ? atMs >= lineup.atMs + arrivalMs
+    ? atMs >= lineup.atMs + arrivalMs || atMs < lineup.atMs - arrivalMs
     : match.absent.length > 0 || peopleIn(state).length < limit(rules, state.options)
 }
 
-const readyParties = (state: RoomState, atMs: number) => {
-  const { lineup, match } = state
-  if (match === null || state.suspended !== undefined) return []
-  const people = peopleIn(state)
-  const isFirstTry = match.round === 0
-  const groups = lineup?.parties.flatMap(({ members, sinceMs }) => {
-    const seats = people.filter((one) => isAmong(members, one))
-    const awaitsMember = isFirstTry && seats.length < members.length && atMs < lineup.atMs + pairedForMs
-    return awaitsMember ? [] : { seats, ...isFirstTry && { sinceMs } }
-  }) ?? [{ seats: people }]
-  return groups.filter(({ seats }) => seats.length > 0 && seats.every(({ seat }) => match.ready.includes(seat)))
-}
-
-/** The seats whose players are waiting for the queue, or for the others whom it has chosen. */
-export const searchersIn = (rules: Pick<AnyRules, "queue">, state: RoomState): ReadonlyArray<SeatId> =>
-  isWaitingRoom(rules, state) || (state.lineup !== undefined && state.match?.round === 0)
-    ? readyParties(state, Infinity).flatMap(({ seats }) => seats.map(({ seat }) => seat))
-    : []
-
-/** The parties whose players are all ready to search. */
-export const partiesIn = (rules: AnyRules, state: RoomState, atMs: number): ReadonlyArray<Party> =>
-  (isWaitingRoom(rules, state) ? readyParties(state, atMs) : []).map(({ seats, ...rest }) => ({
-    members: seats.map(({ tokenHash }) => idOf(tokenHash)),
-    rating: Math.round(seats.reduce((sum, { account }) => sum + ratingOf(account?.record?.skill), 0) / seats.length),
-    ...rest
-  }))
+/** The team that the queue has chosen for this player, if any. */
+export const teamOf = ({ lineup }: RoomState, record: SeatRecord): number | undefined =>
+  lineup?.parties.find(({ members }) => isAmong(members, record))?.team
 
 /** Gives each player of the match who has no team the lineup's, or else the smallest. */
 export const withTeams = <State extends RoomState>({ queue }: AnyRules, state: State): State => {
   if (queue?.teams == null) return state
   const plays = ({ seat }: SeatRecord): boolean => state.match!.players.includes(seat)
-  const given = state.seats.map((one) =>
-    one.team ?? state.lineup?.parties.find(({ members }) => isAmong(members, one))?.team
-  )
+  const given = state.seats.map((one) => one.team ?? teamOf(state, one))
   const sizes = Array.from(
     { length: queue.teams },
     (_, at) => state.seats.filter((one, index) => plays(one) && given[index] === at + 1).length
@@ -149,7 +123,9 @@ const withStandIn = <State extends RoomState>(state: State, number: number): Sta
 export const linedUp = <State extends RoomState>(rules: AnyRules, before: State): State => {
   if (rules.queue === undefined) return before
   let state = { ...before, seats: before.seats.map(({ team: _, ...record }) => record) }
-  const bots = before.lineup === undefined ? 0 : limit(rules, before.options) - membersOf(before).length
+  const { clock, lineup, options, roster } = before
+  if (lineup !== undefined && roster !== undefined) state = { ...state, lineup: { begunAt: clock, ...lineup } }
+  const bots = lineup !== undefined && hasBots(rules, before) ? limit(rules, options) - membersOf(before).length : 0
   for (let number = 1; number <= bots; number++) state = withStandIn(state, number)
   return withTeams(rules, state)
 }

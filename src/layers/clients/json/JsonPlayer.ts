@@ -282,7 +282,11 @@ export class JsonPlayer {
         opening.positions.handOver(ticket.room, position)
         states.heard = { epoch: ticket.epoch, view: { ...position, room: ticket.room } } as unknown as Heard
         if (ticket.readyAfter !== undefined) {
-          room.client.wasReady = { round: ticket.readyAfter, options: ticket.readyFor ?? null }
+          room.client.wasReady = {
+            round: ticket.readyAfter,
+            options: ticket.readyFor ?? null,
+            revision: ticket.readyWith ?? null
+          }
         }
         await room.go(() => {
           room.seating.choose({ ...join, room: ticket.room }, role)

@@ -1,6 +1,7 @@
 /** Turns a room's values into a JSON client's `state` and `patch` messages. States may be skipped, but no event is. */
 import type { ConnectedRoom } from "../../../browser/client/ConnectedRoom.ts"
 import { Countdowns } from "../../../browser/client/Context.ts"
+import { partyOf } from "../../../core/client/session/Acts.ts"
 import { hear, type Heard } from "../../../core/client/session/Hearing.ts"
 import type { ReceivedView } from "../../../core/client/session/Views.ts"
 import { jsonPatch } from "../../../core/data/JsonPatch.ts"
@@ -148,7 +149,9 @@ export class JsonStates {
     }
   }
 
-  private ticketOf({ epoch, view: { lineage, match, options = {}, room } }: ReceivedView): string {
+  private ticketOf({ epoch, view }: ReceivedView): string {
+    const { lineage, match, options = {}, room } = view
+    const party = partyOf(view, this.room.client.play.seat)
     const { isReady, session: { cluster, losses, reigns, seat, viewedIn } } = this.room.client
     const grant = seat?.retry?.grant
     const ticket: Ticket = {
@@ -162,7 +165,7 @@ export class JsonStates {
         ...losses.owed && { unreportedTicks: losses.owed.ticks }
       },
       ...grant && { grant },
-      ...isReady && match && { readyAfter: match.round, readyFor: options }
+      ...isReady && match && { readyAfter: match.round, readyFor: options, ...party && { readyWith: party.revision } }
     }
     return Buffer.from(encodeBody(ticket, "msgpack")).toString("base64url")
   }

@@ -13,6 +13,7 @@ import * as Actions from "../../../core/room/Actions.ts"
 import { playerOptionsProblem } from "../../../core/room/context/PlayerOptions.ts"
 import { explained, optionsProblem } from "../../../core/room/Explanations.ts"
 import { fingerprintOf } from "../../../core/room/InputLedger.ts"
+import { graceMsOf } from "../../../core/room/queue/Cancellations.ts"
 import { tokenOfAccount } from "../../../core/room/SeatTokens.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import type { Result } from "../../../protocol/Action.ts"
@@ -62,6 +63,9 @@ const validateInputs = ({ game, logFault }: InputDependencies, inputs: ReadonlyA
 /** The ticks to forward. Only a game with `prediction` uses them. */
 const ticksFor = (game: Timed, { feed, roundTripMs }: ClientSession, ticks: ReadonlyArray<number> | undefined) =>
   game.prediction ? ticks?.map(notBeforeSeen(game, feed?.newest?.view.clock ?? 0, roundTripMs)) : undefined
+
+/** A client that has been sent no view yet may have had the countdown on its last connection. */
+const graceMsFor = ({ roundTripMs, views }: ClientSession): number => graceMsOf(views.sentRound !== 0, roundTripMs)
 
 interface InputDependencies {
   readonly game: AnyGame
@@ -208,6 +212,7 @@ const costs: ReadonlyMap<string, number> = new Map(Object.entries({
   "list-rooms": 24,
   resync: 8,
   act: 8,
+  cancel: 8,
   actions: 2
 }))
 
@@ -329,7 +334,10 @@ export const make = Effect.fnUntraced(function*(
         return join(session, message)
       case "leave":
         if (session.token === null && session.room !== null) quotas.stopWatching(session.room as RoomId, session.source)
-        return seats.leave(session)
+        return seats.leave(session, message.isCancel && graceMsFor(session))
+      case "cancel":
+        if (session.seating !== null) run(session.seating.held.cancel(graceMsFor(session), "stay"))
+        return
       case "act":
         if (session.seating !== null) run(session.seating.held.act(message.act, message.ballot))
         return

@@ -152,10 +152,11 @@ export const make = Effect.fnUntraced(function*(quotas: AddressQuotas) {
   return {
     take: takeSeat,
     release: (session: ClientSession): void => void run(releaseSeat(session)),
-    /** Gives up the client's seat permanently. */
-    leave: (session: ClientSession): void =>
-      void run(
-        Effect.zipRight(session.seating?.held.leave ?? Effect.void, releaseSeat(session, session.seating === null))
-      )
+    /** Gives up the client's seat permanently. With `graceMs`, that cancels a search. */
+    leave: (session: ClientSession, graceMs?: number): void => {
+      const held = session.seating?.held
+      const leaving = graceMs === undefined ? held?.leave : held?.cancel(graceMs, "leave")
+      run(Effect.zipRight(leaving ?? Effect.void, releaseSeat(session, held === undefined)))
+    }
   }
 })

@@ -24,7 +24,7 @@ import { mayIdle } from "../../../core/room/Stepless.ts"
 import type { ReplayRecorder, ReplayWrite } from "../../../core/storage/replays/ReplayRecorder.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import type { Head } from "../../../protocol/Event.ts"
-import type { PeerId, TokenHash } from "../../../protocol/Ids.ts"
+import { mainRoom, type PeerId, type TokenHash } from "../../../protocol/Ids.ts"
 import type { InputMessage, SeatRefused } from "../../../protocol/Input.ts"
 import type { JournalRow } from "../../../protocol/Registry.ts"
 import type { ReignRef } from "../../../protocol/Reign.ts"
@@ -101,7 +101,10 @@ export class HostedRoom extends LiveRoom {
     this.moves = [lastMove]
     const { config, counters, game, nowMs } = context
     this.records = new RecordWriter(game.has.withoutDraft)
-    this.journal = new RoomJournal(game, shard.shard, reign.epoch, this.records)
+    // The journal holds only a part of the queue, and one writer would copy the rest again for each record.
+    const hasQueue = state.room === mainRoom && game.queue !== undefined
+    const rows = hasQueue ? new RecordWriter<"storage">(game.has.withoutDraft) : this.records
+    this.journal = new RoomJournal(game, shard.shard, reign.epoch, rows)
     this.replay = context.replays?.recorderOf(context.ruleRunner.views, reign.epoch)
     const outages = runner && {
       holds: (now: Room.RoomState): boolean => !runner.isUp() && this.needsStorage(now),

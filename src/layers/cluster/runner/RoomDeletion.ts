@@ -4,6 +4,7 @@
  */
 import { Effect } from "effect"
 import type { OwnedShard } from "../../../core/cluster/OwnedShard.ts"
+import { isTombstone, tombstoneOf } from "../../../core/cluster/Tombstone.ts"
 import { pendingIn } from "../../../core/room/Outbox.ts"
 import { countMax, type RoomId, type Seq } from "../../../protocol/Ids.ts"
 import type { JournalRow, PurgeTarget } from "../../../protocol/Registry.ts"
@@ -45,7 +46,7 @@ const dropped = { ok: false, reason: "the room was deleted" } as const
 
 const hasContent = ({ namesake, rows }: Holding): boolean =>
   (namesake !== undefined && Namesakes.isLive(namesake)) ||
-  (rows.some(({ bytes }) => bytes.length > 0) && !Tombstones.isTombstone(namesake?.state ?? null))
+  (rows.some(({ bytes }) => bytes.length > 0) && !isTombstone(namesake?.state ?? null))
 
 const targetOf = (own: string, { group, namesake, rows }: Holding): PurgeTarget => {
   const { epoch, room, seq, shard } = rows.at(-1)!
@@ -99,7 +100,7 @@ export const make = Effect.fnUntraced(
     const remainsOf = (shard: OwnedShard, room: RoomId, all: ReadonlyArray<Holding>): ReadonlyArray<JournalRow> => {
       const seq = all.flatMap(({ rows }) => rows).reduce((most, row) => Math.max(most, row.seq), 0) + 1 as Seq
       const seed = Namesakes.latestOf(all.flatMap(({ namesake }) => namesake ?? []))?.seed ?? 0
-      const tombstone = Tombstones.tombstoneOf({ room, seq, seed, rules, reign: shards.reignOf(shard) })
+      const tombstone = tombstoneOf({ room, seq, seed, rules, reign: shards.reignOf(shard) })
       const row = snapshotRow(game, shard.shard, shard.lock.epoch, tombstone)
       return [row, Tombstones.recordOf(row, known.now.version)]
     }

@@ -3,12 +3,16 @@
  * that has any other event is a record (see `RecordStream`), so no move is ever applied again.
  */
 import { type RecordWriter, stateAfter } from "../../../core/cluster/RecordStream.ts"
+import { tombstoneOf } from "../../../core/cluster/Tombstone.ts"
 import { Unreadable } from "../../../core/data/codec/Bits.ts"
 import { logsCodec } from "../../../core/data/codec/Logs.ts"
 import { eventsWeightMax, weightOfEvent } from "../../../core/data/codec/Weight.ts"
 import { attempt, Failed } from "../../../core/host/faults/TimeLimit.ts"
+import { isSpent } from "../../../core/host/sequencer/Lifecycle.ts"
 import { listingOf } from "../../../core/host/sequencer/Sleep.ts"
 import { isErasure } from "../../../core/room/BackendRecord.ts"
+import { isLeftBehind } from "../../../core/room/queue/Parties.ts"
+import * as Queue from "../../../core/room/queue/Queue.ts"
 import { after } from "../../../core/room/Recorded.ts"
 import { apply, type RoomState } from "../../../core/room/Room.ts"
 import { needsRecord, recordLagMaxMs } from "../../../core/room/StateRecords.ts"
@@ -111,14 +115,23 @@ const listed = (game: AnyGame, state: RoomState): Pick<JournalRow, "listing"> =>
     ? { listing: { ...listingOf(game, state), wakeAtMs: state.stranded.atMs, deadlineAtMs: null, status: "suspended" } }
     : { listing: state.time ? listingOf(game, state) : timeless(game, state) }
 
+/** A waiting room that has ended is deleted by its last snapshot. */
+const storedOf = (game: AnyGame, state: RoomState): RoomState => {
+  const { ended, reign, room, rules, seed, seq } = state
+  return ended && rules !== undefined && isLeftBehind(game, state)
+    ? tombstoneOf({ reign, room, rules, seed, seq })
+    : state
+}
+
 export const snapshotRow = (game: AnyGame, shard: number, epoch: Epoch, state: RoomState): JournalRow => ({
   room: state.room,
   shard,
   epoch,
   seq: state.seq,
   isSnapshot: true,
-  bytes: encodeBody(state, "msgpack"),
-  ...listed(game, state)
+  bytes: encodeBody(storedOf(game, state), "msgpack"),
+  ...listed(game, state),
+  ...isSpent(state) && { isSpent: true }
 })
 
 /** Tracks a room's events that are not yet in the journal, for one epoch. */
@@ -170,7 +183,8 @@ export class RoomJournal {
   }
 
   /** Returns the row that brings the journal up to `state`. Call `written` afterwards. */
-  take(state: RoomState): JournalRow {
+  take(whole: RoomState): JournalRow {
+    const state = whole.queue === undefined ? whole : { ...whole, queue: Queue.stored(whole.queue) }
     const { epoch, game, shard, unwritten: events } = this
     const { room, seq } = state
     const before = this.listing
@@ -183,7 +197,8 @@ export class RoomJournal {
     if (bytes === null) return this.snapshot(state)
     this.spareRows--
     this.spareBytes -= bytes.length + rowOverheadBytes
-    return { room, shard, epoch, seq, isSnapshot: false, bytes, ...(this.listing !== before && now) }
+    const spent = isSpent(state) && { isSpent: true } as const
+    return { room, shard, epoch, seq, isSnapshot: false, bytes, ...(this.listing !== before && now), ...spent }
   }
 
   written({ isSnapshot, seq }: JournalRow, isKept: boolean): void {

@@ -2,8 +2,9 @@
 import { Effect } from "effect"
 import type { OwnedShard } from "../../../core/cluster/OwnedShard.ts"
 import { isRetiring } from "../../../core/cluster/Registry.ts"
+import { isTombstone } from "../../../core/cluster/Tombstone.ts"
 import * as Boundary from "../../../core/host/sequencer/Boundary.ts"
-import { type Demand, hasSlot } from "../../../core/host/sequencer/Lifecycle.ts"
+import { clientRoomsMax, type Demand, demandFor, hasSlot } from "../../../core/host/sequencer/Lifecycle.ts"
 import { opening, type Seeds } from "../../../core/host/sequencer/Opening.ts"
 import { headOf } from "../../../core/replication/RoomStore.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
@@ -28,7 +29,6 @@ import { type Fetch, outdated } from "./MigrationReceiver.ts"
 import type { Namesake } from "./Namesakes.ts"
 import type { RunnerContext } from "./RunnerContext.ts"
 import type { Shards } from "./Shards.ts"
-import { isTombstone } from "./Tombstones.ts"
 import type { Transfers } from "./Transfers.ts"
 import type { UptimeRows } from "./UptimeRows.ts"
 
@@ -103,11 +103,12 @@ export const make = Effect.fnUntraced(
     const admit = (shard: OwnedShard, room: RoomId, purpose: Purpose): Effect.Effect<void, PlacementError> => {
       if (shards.owned.get(shard.shard) !== shard || !shards.mayOrder(shard, nowMs())) return away
       if (claiming.has(room)) return Effect.void
-      if (purpose === "client" && memory.level() !== "enough") return outOfMemory
-      if (purpose === "player" && memory.level() === "spent") return outOfMemory
+      const demand = purpose === "client" ? demandFor(room) : "due"
+      if (demand === "client" && memory.level() !== "enough") return outOfMemory
+      if ((purpose === "player" || demand === "match") && memory.level() === "spent") return outOfMemory
       const openRooms = shards.rooms.size + claiming.size
-      const demand = purpose === "client" ? "client" : "due"
-      return hasSlot(openRooms, () => shards.suspended, capacity.rooms, demand, shardedRoomsMax)
+      const limit = clientRoomsMax(game, capacity.rooms, shardedRoomsMax)
+      return hasSlot(openRooms, () => shards.suspended, limit, demand, shardedRoomsMax)
         ? Effect.void
         : refuse("too-many-rooms")
     }

@@ -46,6 +46,8 @@ export class ClientRequests {
       case "take-seat":
         return this.seat(message, opening)
       case "quit-seat":
+        // A committed game has no queue, and so no search to cancel.
+        if (message.for === "stay") return
         if (message.for === "load" && this.isExcused(message)) return
         return void this.queue.add({ _tag: "quit", room: message.room, seat: message.seat, for: message.for })
       case "open-room":

@@ -1,15 +1,17 @@
 /** `Players` on the players' tables. Every change reads rows, applies a pure function, and starts again if a row has changed. */
-import { Effect, Either } from "effect"
+import { Clock, Effect, Either } from "effect"
 import { reasonOf } from "../../../core/data/Refusal.ts"
+import * as Meetings from "../../../core/host/players/Meetings.ts"
 import * as Settling from "../../../core/host/players/Settling.ts"
 import { storedReason } from "../../../core/room/Actions.ts"
 import { pendingIn } from "../../../core/room/Outbox.ts"
+import { teamOf } from "../../../core/room/queue/Lineups.ts"
 import type { RoomState } from "../../../core/room/Room.ts"
 import type { PlayerRules } from "../../../core/room/Rules.ts"
 import { sizeProblemOf } from "../../../core/room/SavedData.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import { nameOf, type SeatId } from "../../../protocol/Ids.ts"
-import { leaderboardPageMax, type PlayerRecord, type Stakes } from "../../../protocol/Players.ts"
+import { leaderboardPageMax, type LoadedRecords, type PlayerRecord, type Stakes } from "../../../protocol/Players.ts"
 import type { StoredResult } from "../../../protocol/Results.ts"
 import type { PageRequest } from "../../../protocol/StorageCalls.ts"
 import type {
@@ -108,8 +110,25 @@ class Store {
     // A result that cannot be settled is reported by its own delivery, and must not hold up the next match.
     return Effect.zipRight(
       Effect.forEach(results, (one) => Effect.ignore(this.settle(...one))),
-      Effect.map(records, (all) => all.flat())
+      Effect.flatMap(records, (all) => this.limited(room, all.flat()))
     )
+  }
+
+  /** Marks the records of the queue's match if its opponents have met too often. */
+  private limited(room: RoomState, records: LoadedRecords): Attempt<LoadedRecords> {
+    const { queue } = this.game
+    const mayBeRated = queue?.isRated === true && room.lineup !== undefined && room.match?.round === 0
+    if (!mayBeRated || queue.ratedPerDay === Infinity) return Effect.succeed(records)
+    return Effect.gen(this, function*() {
+      const entrants = yield* Effect.forEach(records, ({ record: { player }, seat }) =>
+        Effect.gen(this, function*() {
+          const owner = (yield* this.tables.byPlayer(player))?.successor ?? player
+          const team = teamOf(room, room.seats.find((one) => one.seat === seat)!) ?? null
+          return { players: [player, owner], team, note: yield* this.tables.notes.read("met", owner) }
+        }), { concurrency: 4 })
+      const isUnrated = Meetings.haveMetTooOften(entrants, queue.ratedPerDay, yield* Clock.currentTimeMillis)
+      return isUnrated ? records.map((one) => ({ ...one, isUnrated })) : records
+    })
   }
 
   settle(result: StoredResult, stakes: Stakes): Attempt<void> {
@@ -256,7 +275,13 @@ class Store {
         const progress = Settling.settled(rules, progressOf(row), { result, stakes }, seat)
         return changeOf(rules, { ...row, name, unusedSinceMs: null }, progress)
       })
-      const isStored = yield* this.people.commit(played === row ? [{ ...change, key }] : [change, { row: played, key }])
+      const { notes } = this.tables
+      const met = stakes.skills &&
+        Meetings.noteAfter(yield* notes.read("met", row.player), stakes, seat, yield* Clock.currentTimeMillis)
+      const isStored = yield* this.people.commit(
+        played === row ? [{ ...change, key }] : [change, { row: played, key }],
+        (hasWon) => met === undefined ? [] : [notes.setting("met", row.player, met, hasWon)]
+      )
       return isStored ? undefined : conflict
     })
   }

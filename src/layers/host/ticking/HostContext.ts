@@ -3,7 +3,7 @@ import { Clock, Effect } from "effect"
 import type { RuleRunner } from "../../../core/host/faults/RuleRunner.ts"
 import type { LiveRoom } from "../../../core/host/LiveRoom.ts"
 import { mayRun } from "../../../core/host/RulesId.ts"
-import { type Demand, hasSlot, suspendedIn } from "../../../core/host/sequencer/Lifecycle.ts"
+import { clientRoomsMax, type Demand, hasSlot, suspendedIn } from "../../../core/host/sequencer/Lifecycle.ts"
 import { Sequencer } from "../../../core/host/sequencer/Sequencer.ts"
 import type { TickSchedule } from "../../../core/host/sequencer/TickSchedule.ts"
 import type { Tracker } from "../../../core/replication/ChangedRooms.ts"
@@ -213,7 +213,7 @@ export class HostContext {
     return hasSlot(
       ids.length + waking,
       () => suspendedIn(ids.map((room) => this.store.get(room)!.state)),
-      this.roomsMax,
+      clientRoomsMax(this.game, this.roomsMax),
       demand
     )
   }

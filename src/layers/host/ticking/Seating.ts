@@ -2,6 +2,7 @@
 import { Effect, type PubSub } from "effect"
 import { setBounded } from "../../../core/data/BoundedMap.ts"
 import * as Boundary from "../../../core/host/sequencer/Boundary.ts"
+import { demandFor } from "../../../core/host/sequencer/Lifecycle.ts"
 import { optionRulesOf } from "../../../core/room/Rules.ts"
 import type { PeerId, RoomId } from "../../../protocol/Ids.ts"
 import type { InputMessage, SeatRefused } from "../../../protocol/Input.ts"
@@ -97,7 +98,7 @@ export const make = (
   const open = Effect.fnUntraced(function*(hosting: Hosting, room: RoomId, given: RoomOptions | undefined) {
     if (store.get(room) !== undefined) return void ordering.keepOpen(room)
     // A player who has missed the end of a created room must not open a public one under its name.
-    if (isBackendRoom(room) || !context.hasSlot()) return
+    if (isBackendRoom(room) || !context.hasSlot(demandFor(room))) return
     const options = Boundary.options(game, given)
     if (options === null) counters.inputsInvalid++
     else return yield* ordering.open(hosting, room, optionRulesOf(game) && options)

@@ -12,9 +12,10 @@ type Stored<A> = Effect.Effect<A, ClusterStorageError>
  * - `unmerged`: an account with a guest whose data could not be merged. The keys say which guest.
  * - `stale`: the player's entries may not be by the rules of the ranking.
  * - `skipped`: those rules cannot read the player.
+ * - `met`: the opponents of the last day's rated matches (see `Meetings`).
  * - `ranking`: the state of the ranking, under `nobody`. It begins with the id of its rules.
  */
-const kinds = ["name", "ticket", "unmerged", "stale", "skipped", "ranking"] as const
+const kinds = ["name", "ticket", "unmerged", "stale", "skipped", "met", "ranking"] as const
 export type NoteKind = typeof kinds[number]
 
 export const nobody = ""

@@ -152,9 +152,15 @@ export const missingPrivileges = `
 
 const isOld = `written < now() - interval '${keptDays} days'`
 
+/** The rows that list the rooms with waiting effects (see `OutboxIndex`). An empty list has two bytes. */
+const outboxLists = (cluster: string, version: number): string => `
+  SELECT shard_group, room, bytes FROM hostless_journal
+  WHERE cluster = ${cluster} AND shard_group LIKE 'v${version}-%' AND room LIKE '\u00d8utbox-%' AND octet_length(bytes) > 2`
+
 /** `isSpared` is a condition on the room `own`, or null if the game has no listings. */
 const cleaningUp = (cluster: string, version: number, isSpared: string | null): string => `
-  WITH expired AS MATERIALIZED (
+  WITH lists AS MATERIALIZED (${outboxLists(cluster, version)}),
+  expired AS MATERIALIZED (
     SELECT shard_group, room FROM (
       SELECT DISTINCT shard_group, room FROM hostless_journal
       WHERE cluster = ${cluster} AND (SELECT pg_try_advisory_xact_lock(hashtext(${cluster}), -1)) AND ${isOld}
@@ -162,6 +168,10 @@ const cleaningUp = (cluster: string, version: number, isSpared: string | null): 
     ) AS own
     WHERE coalesce(substring(shard_group FROM '^v([0-9]+)-')::numeric, 0) <= ${version}
       ${isSpared !== null ? `AND NOT ${isSpared}` : ""}
+      AND NOT EXISTS (
+        SELECT FROM lists WHERE lists.shard_group = own.shard_group
+          AND (lists.room = own.room OR position(convert_to(own.room, 'UTF8') IN lists.bytes) > 0)
+      )
       AND (
         SELECT bool_and(${isOld}) FROM hostless_journal
         WHERE (cluster, shard_group, room) = (${cluster}, own.shard_group, own.room)

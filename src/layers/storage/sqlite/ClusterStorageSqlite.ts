@@ -1,6 +1,6 @@
 /**
- * `ClusterStorage` in a SQLite file that one process owns. It keeps every room until 30 days after it has ended or moved,
- * and is limited only by the disk.
+ * `ClusterStorage` in a SQLite file that one process owns. It keeps every room until 30 days after it has ended, moved or
+ * been spent, and is limited only by the disk.
  */
 import { Chunk, Clock, Context, Effect, Layer, Option, type Scope, Stream } from "effect"
 import { existsSync } from "node:fs"

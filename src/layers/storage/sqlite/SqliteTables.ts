@@ -15,7 +15,7 @@ import type { Snapshot, SqliteFile } from "./SqliteFile.ts"
 /** `hasEnded` is set on the snapshot of a room that has ended. */
 export type Row = JournalRules.Row<StoredListing> & { readonly hasEnded?: boolean }
 
-/** `has_tail` is set if a room's last row is neither a snapshot nor a mark. `ended_at` is set if it has ended or moved. */
+/** `has_tail` is set if a room's last row is neither a snapshot nor a mark. `ended_at` is set if it has ended, moved or is spent. */
 export const schema = `
   create table registry (id integer primary key, json text not null) strict;
   create table game (name text not null) strict;
@@ -155,7 +155,7 @@ export class SqliteTables implements JournalRules.Tables<StoredListing> {
     )
     const isMoved = epoch === movedEpoch
     const hasTail = Number(!isSnapshot && !isMoved)
-    const endedAtMs = isMoved || row.hasEnded ? this.nowMs : null
+    const endedAtMs = isMoved || row.hasEnded || row.isSpent ? this.nowMs : null
     if (hasTail !== head.hasTail || endedAtMs !== head.endedAtMs) {
       const values = [hasTail, isMoved, endedAtMs, head.id]
       this.file.run("update rooms set has_tail = ?, is_moved = ?, ended_at = ? where id = ?", values)

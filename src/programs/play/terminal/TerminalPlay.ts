@@ -72,7 +72,7 @@ class TerminalPlayer {
     this.play.viewed(shown, this.held?.within(shown) ?? null, this.nowMs())
     this.measures.viewed(shown.view, this.nowMs())
     const { round } = this.acts
-    this.acts = Acts.viewed(this.acts, shown.view)
+    this.acts = Acts.viewed(this.acts, shown.view, this.play.seat)
     if (this.acts.round !== round) this.direction.dx = this.direction.dy = 0
     // The seat's previous player, or a substitute bot, may have left it moving.
     if (this.acts.round !== round || (isNew && this.play.ledger !== null)) this.steer()
@@ -106,7 +106,8 @@ class TerminalPlayer {
     if (shown === null || seat === null || held === null) return
     const [acts, due] = Acts.due(this.acts, shown.view, seat, nowMs)
     this.acts = acts
-    if (due !== null) this.run(held.act(due.act, due.ballot))
+    // The terminal does not search, so it has nothing to cancel.
+    if (due !== null && due !== "cancel") this.run(held.act(due.act, due.ballot))
   }
 
   frame(terminal: Terminal.Terminal, nowMs: number): void {

@@ -357,7 +357,7 @@ describe("the embedded storage's file", () => {
     }
   })
 
-  it("deletes an unlisted room 30 days after it has ended, and no other", async () => {
+  it("deletes an unlisted room 30 days after it has ended or been spent, and no other", async () => {
     const { layer } = place()
     const first = await open(layer)
     const epoch = await takeOver(first)
@@ -367,7 +367,9 @@ describe("the embedded storage's file", () => {
     await run(
       first.append(group, [stored("ended", 1, true), stored("idle", 1, false), stored("reused", 1, true), listed])
     )
-    await run(first.append(group, [stored("reused", 2, false)]))
+    const spent = (room: string) => ({ ...stored(room, 1, false), isSpent: true as const })
+    await run(first.append(group, [spent("rematch"), spent("spent"), { ...spent("timed"), listing: listingOf(1) }]))
+    await run(first.append(group, [stored("reused", 2, false), stored("rematch", 2, false)]))
     await first.close()
     const namesAfter = async (days: number) => {
       const clock = Object.assign(Clock.make(), { unsafeCurrentTimeMillis: () => Date.now() + days * 86_400_000 })
@@ -378,7 +380,7 @@ describe("the embedded storage's file", () => {
       await storage.close()
       return names
     }
-    assert.deepEqual<unknown>(await namesAfter(29), ["ended", "idle", "listed", "reused"])
-    assert.deepEqual<unknown>(await namesAfter(3_000), ["idle", "listed", "reused"])
+    assert.deepEqual<unknown>(await namesAfter(29), ["ended", "idle", "listed", "rematch", "reused", "spent", "timed"])
+    assert.deepEqual<unknown>(await namesAfter(3_000), ["idle", "listed", "rematch", "reused", "timed"])
   })
 })

@@ -1,9 +1,4 @@
-/**
- * Chooses matches among waiting parties. The party that has waited longest chooses first. It accepts every party whose rating
- * is within its gap, prefers the closest, and gets a match whenever those can fill the teams.
- */
-import { groupsOf } from "../../data/Groups.ts"
-import type { QueueRules } from "../Rules.ts"
+/** Makes the teams of one match from the parties that could play in it. */
 
 export interface Candidate {
   readonly members: ReadonlyArray<string>
@@ -14,11 +9,7 @@ export interface Candidate {
 /** Each team's parties. A free-for-all is one team. */
 export type Teams<Party> = ReadonlyArray<ReadonlyArray<Party>>
 
-/** The difference in rating that a party accepts after this wait. */
-export const gapAfter = ({ gap, gapPerSecond, isRated }: QueueRules, waitedMs: number): number =>
-  isRated ? gap + gapPerSecond * Math.max(0, waitedMs) / 1_000 : Infinity
-
-const sizeOf = (parties: ReadonlyArray<Candidate>): number =>
+export const sizeOf = (parties: ReadonlyArray<Candidate>): number =>
   parties.reduce((sum, { members }) => sum + members.length, 0)
 
 const withParty = <Party>(teams: Teams<Party>, at: number, party: Party): Teams<Party> =>
@@ -32,17 +23,12 @@ const openTo = (teams: Teams<Candidate>, teamSize: number, { members }: Candidat
 }
 
 /** Full teams that include the first party and prefer the earlier ones, or null if there are none. */
-const fullTeams = <Party extends Candidate>(
-  all: ReadonlyArray<Party>,
+export const fullTeams = <Party extends Candidate>(
+  parties: ReadonlyArray<Party>,
   empty: Teams<Party>,
   teamSize: number
 ): Teams<Party> | null => {
   const seats = teamSize * empty.length
-  // Parties of one size are interchangeable, so a match never needs more of them than would fill it.
-  const useful = new Set(
-    [...groupsOf(all, ({ members }) => members.length)].flatMap(([size, same]) => same.slice(0, seats / size))
-  )
-  const parties = all.filter((party) => useful.has(party))
   const hopeless = new Set<string>()
   const fill = (teams: Teams<Party>, next: number, available: number): Teams<Party> | null => {
     const vacant = seats - sizeOf(teams.flat())
@@ -62,7 +48,7 @@ const fullTeams = <Party extends Candidate>(
 }
 
 /** As many of the parties as fit, spread evenly. */
-const partialTeams = <Party extends Candidate>(
+export const partialTeams = <Party extends Candidate>(
   parties: ReadonlyArray<Party>,
   empty: Teams<Party>,
   teamSize: number
@@ -95,34 +81,7 @@ const swapped = <Party extends Candidate>(teams: Teams<Party>): Teams<Party> | n
   return best
 }
 
-const balanced = <Party extends Candidate>(teams: Teams<Party>): Teams<Party> => {
+export const balanced = <Party extends Candidate>(teams: Teams<Party>): Teams<Party> => {
   const next = swapped(teams)
   return next === null ? teams : balanced(next)
-}
-
-/** The matches that can be made now. The parties want the same options, and no player is in two of them. */
-export const matchesAmong = <Party extends Candidate>(
-  rules: QueueRules,
-  teamSize: number,
-  parties: ReadonlyArray<Party>,
-  atMs: number
-): ReadonlyArray<Teams<Party>> => {
-  const waiting = new Set(
-    parties.filter(({ members }) => members.length <= teamSize).sort((a, b) => a.sinceMs - b.sinceMs)
-  )
-  const empty: Teams<Party> = Array.from({ length: rules.teams ?? 1 }, () => [])
-  const matches: Array<Teams<Party>> = []
-  for (const first of waiting) {
-    const waitedMs = atMs - first.sinceMs
-    const gap = gapAfter(rules, waitedMs)
-    const distance = ({ rating }: Party): number => rules.isRated ? Math.abs(rating - first.rating) : 0
-    const others = [...waiting].filter((one) => one !== first && distance(one) <= gap)
-    const accepted = [first, ...others.sort((a, b) => distance(a) - distance(b))]
-    const teams = fullTeams(accepted, empty, teamSize) ??
-      (waitedMs >= (rules.botsAfterMs ?? Infinity) ? partialTeams(accepted, empty, teamSize) : null)
-    if (teams === null) continue
-    matches.push(balanced(teams))
-    for (const party of teams.flat()) waiting.delete(party)
-  }
-  return matches
 }

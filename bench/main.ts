@@ -16,6 +16,7 @@ import * as Journal from "./Journal.ts"
 import * as Lab from "./Lab.ts"
 import * as Maelstrom from "./Maelstrom.ts"
 import * as Private from "./Private.ts"
+import * as Queue from "./Queue.ts"
 import * as Raft from "./Raft.ts"
 import * as RaftFrames from "./RaftFrames.ts"
 import * as Relay from "./Relay.ts"
@@ -47,6 +48,7 @@ const studies = Command.make("bench").pipe(
     Lab.command,
     Maelstrom.command,
     Private.command,
+    Queue.command,
     Raft.command,
     RaftFrames.command,
     Relay.command,

@@ -4,7 +4,7 @@ import type { Page } from "playwright-core"
 import { describe, test } from "vitest"
 import { eventually, sleep } from "../process/nodes.ts"
 import { findChromium } from "./chromium.ts"
-import { card, entered, press, serveStatic, startBrowser, startGame, startRelay, type Tab } from "./tabs.ts"
+import { card, entered, paired, press, serveStatic, startBrowser, startGame, startRelay, type Tab } from "./tabs.ts"
 
 /** How to use one front end. */
 export interface FrontEnd {
@@ -53,7 +53,9 @@ const friends = async ({ build, greet, play, sit }: FrontEnd) => {
   /** Returns the checks of each one's last play. */
   const leave = async () => {
     const checks = []
-    for (const { errors, page } of tabs) {
+    for (const [who, { errors, page }] of tabs.entries()) {
+      // Cleo can play on only if she has become Bo's partner.
+      if (who === bo) await paired(tabs[cleo]!.page, 1)
       checks.push(await play(page))
       await sleep(500)
       await page.close()
@@ -93,6 +95,33 @@ export const evening = (name: string, orders: ReadonlyArray<Order>, frontEnd: Fr
         }
       })
     }
+
+    test("keeps the moves of two who continued without Cleo, although her older copy has run since", async () => {
+      const { leave, open, pages } = await friends(frontEnd)
+      await leave()
+      const two = [await open(ada), await open(bo)]
+      for (const page of two) await card(page, "absent")
+      await press(two[0]!, "Continue without them")
+      const checks = []
+      for (const page of two) {
+        await entered(page)
+        checks.push(await frontEnd.play(page))
+      }
+      for (const page of two) {
+        await page.close()
+        await sleep(2_000)
+      }
+      const alone = await open(cleo)
+      if (frontEnd.isRunning === true) {
+        await card(alone, "absent")
+        await press(alone, "Continue without them")
+      }
+      await entered(alone)
+      for (const who of [ada, bo]) await entered(await open(who))
+      for (const page of pages()) {
+        for (const has of checks) await eventually("their moves", async () => await has(page) || null)
+      }
+    })
 
     test("tells everybody who lost play after Ada has continued alone", async () => {
       const { leave, open, pages } = await friends(frontEnd)

@@ -14,6 +14,13 @@ evening("the built-in page", soaked([[cleo, ada, bo]], everyOrder), {
   isRunning: true,
   play: async (page) => {
     await until(page, ({ inputs }) => inputs !== null)
+    // A newcomer is a light client at first, and could not take over from a friend who leaves.
+    await until(
+      page,
+      ({ nodes, view }) =>
+        Object.values(view!.seats).filter(({ away }) => !away).length <=
+        nodes.filter(({ state }) => state === "up").length
+    )
     await isPainted(page)
     const before = await known(page, ({ inputs }) => inputs!.acknowledged[0])
     await page.keyboard.press("ArrowLeft", { delay: 300 })

@@ -18,6 +18,7 @@ export const OwnRoom = Schema.Struct({
   hasTurn: optional(Schema.Literal(true)),
   /** Set if a game without matches is over. Otherwise `stage` shows it. */
   isOver: optional(Schema.Literal(true)),
+  isSuspended: optional(Schema.Literal(true)),
   players: Schema.Array(ListedPlayer).pipe(Schema.maxItems(seatsMax))
 })
 export type OwnRoom = typeof OwnRoom.Type

@@ -59,7 +59,7 @@ export class Finder {
       const { room: last, token } = seating.wanted
       const origin = `party ${code ?? ""}`
       const mayResume = resumes && token !== null && isQuickRoom(last) && seats.searched === origin
-      if (mayResume && await arrives(go(last)) && !this.quick.isOver()) return
+      if (mayResume && await arrives(go(last)) && !this.quick.isOver(code !== undefined)) return
       seats.searched = origin
     }
     if (code !== undefined) {

@@ -67,9 +67,9 @@ export class QuickSearch {
 
   /**
    * Call it on a return to the room of an earlier search. Returns whether its match has finished without anything to come back
-   * for. A reload still shows a player their result, and a party stays together.
+   * for. A reload still shows a player their result, and so does a party's code while the party is together.
    */
-  isOver(): boolean {
+  isOver(hasCode = false): boolean {
     const { client: { play: { seat, shown } }, seating: { seats } } = this
     const wasClosed = seats.closed === shown?.view.room
     seats.closed = null
@@ -77,7 +77,7 @@ export class QuickSearch {
     const { context, match } = shown.view
     if (match === null ? context?.result == null : match.stage !== "over") return false
     if (seat === null) return true
-    if ((partyOf(shown.view, seat)?.seats.length ?? 1) > 1) return false
+    if ((partyOf(shown.view, seat)?.seats.length ?? 1) > 1) return wasClosed && !hasCode
     return wasClosed || match?.players.includes(seat) === false
   }
 

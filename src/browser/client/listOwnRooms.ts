@@ -78,7 +78,7 @@ export const listIn = async (options: ListOptions, clock: Clock): Promise<Readon
     for (let isFull = true; isFull && found.size < limit;) {
       const page = await finder.find({ _tag: "own", ...after && { after } })
       for (const listed of page) {
-        const { room, ...rest } = listed
+        const { isSuspended: _, room, ...rest } = listed
         after = cursorOf(listed)
         found.set(after.id, { ...rest, ...after, code: codeOfRoom(room) })
       }

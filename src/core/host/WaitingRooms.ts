@@ -109,5 +109,5 @@ export const isCorrespondence = ({ lifetime }: AnyRules): boolean =>
   lifetime !== undefined && (lifetime.seatMs ?? lifetime.roomMs) > liveSeatMsMax
 
 /** Whether an account that searches is given this room instead. */
-export const isLive = ({ players, room, stage }: OwnRoom): boolean =>
-  stage === null ? isQuickRoom(room) && players.length > 1 : !Match.isOpen({ stage })
+export const isLive = ({ isSuspended, players, room, stage }: OwnRoom): boolean =>
+  !isSuspended && (stage === null ? isQuickRoom(room) && players.length > 1 : !Match.isOpen({ stage }))

@@ -255,6 +255,39 @@ export const queueStories = {
     }
   },
 
+  "opens a new party for a leader who has closed the finished match of the last one": () =>
+    staged(Doubles, async (stage) => {
+      const { ada, bo } = await searchingParty(stage)
+      await stage.playing([ada, bo, await stage.search("Cy"), await stage.search("Di")])
+      await stage.win(ada)
+      ada.close()
+      const again = await stage.open("Ada", { party: true })
+      expect([again.players.length, again.match!.stage, codeOf(again).length > 0]).toEqual([1, "lobby", true])
+    }, alone),
+
+  "does not lead a player back into a suspended match that they have left": () => {
+    const setup = ({ players }: { players: ReadonlyArray<{ name: string }> }) => {
+      if (players.some(({ name }) => name === "Bo")) throw new Error("a bug in setup")
+      return {}
+    }
+    return staged(soloWith({ setup }), async (stage) => {
+      const [ada] = [await stage.search("Ada"), await stage.search("Bo")]
+      await stage.until(() => ada.connection.status === "suspended")
+      ada.leave()
+      await stage.world.sleep(11_000)
+      await stage.playing([await stage.search("Ada"), await stage.search("Cy")])
+    }, alone)
+  },
+
+  "loses no room's slot to a burst of searchers": () =>
+    staged(Duel, async ({ open, running, world }) => {
+      const arrivals = Array.from({ length: 12 }, (_, at) => open(`P${at}`, { quickMatch: true }))
+      const pages = (await Promise.allSettled(arrivals)).flatMap((one) => one.status === "fulfilled" ? one.value : [])
+      await world.sleep(1_000)
+      const { rooms } = await running.backend().list({})
+      expect([pages.length, rooms.length]).toEqual([3, 4])
+    }, { ...alone, roomsMax: 4 }),
+
   "survives the deletion of a waiting room whose player was offline, with or without a reload": () =>
     staged(Duel, async (stage) => {
       const links = [new Link(stage.world), new Link(stage.world)] as const

@@ -92,6 +92,7 @@ export const ownRoom = (
       stage,
       players: players.map(({ name, seat }) => ({ seat, name })),
       ...(stage === null && status === "over" && { isOver: true }),
+      ...(status === "suspended" && { isSuspended: true }),
       ...(own.hasTurn && { hasTurn: true }),
       ...(own.summary !== undefined && { summary: own.summary })
     }

@@ -62,7 +62,8 @@ const missing = (room: RoomId): Problem => ({
 const problemOf = ({ detail, reason }: PlacementError | SeatError): Problem => ({
   // A runner that is away, or that has retired during a deploy, leaves the room out of this gateway's reach.
   reason: reason === "away" || reason === "version" ? "unreachable" : reason === "deleted" ? "no-room" : reason,
-  detail
+  // A runner's own words are for its operator.
+  detail: reason === "too-many-rooms" ? new SeatError({ reason }).detail : detail
 })
 
 const isPassing = ({ reason }: Problem): boolean => reason === "busy" || reason === "unreachable"

@@ -38,7 +38,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "clearing Ready when a party changes",
     edits: [edit("core/room/queue/Parties.ts", "!seats.has(seat)", "true")],
-    scenario: "clears Ready when a friend joins or leaves, and not for a short absence",
+    scenario: "clears the Ready of a leader whose page has not heard of the friend yet",
     caughtBy: /^still ready/
   },
   {

@@ -81,6 +81,18 @@ export const queueStories = {
       expect([readyIn(ada), ada.search]).toEqual([[], null])
     }, alone),
 
+  "clears the Ready of a leader whose page has not heard of the friend yet": () =>
+    staged(Doubles, async ({ open, until, world }) => {
+      const link = new Link(world)
+      const ada = await open("Ada", { party: true, tap: link.tap })
+      ada.setReady()
+      await until(() => ada.search !== null)
+      link.downMs = 1_500
+      const bo = await open("Bo", { code: codeOf(ada) })
+      await world.sleep(300)
+      expect([ada.players.length, readyIn(bo)], "still ready").toEqual([1, []])
+    }, alone),
+
   "keeps a Ready that was called before the page had heard of a friend's arrival": () =>
     staged(Doubles, async ({ open, until, world }) => {
       const ada = await open("Ada", { party: true, tap: Object.assign(new Link(world), { downMs: 200 }).tap })

@@ -40,7 +40,10 @@ const withMembers = (state: RoomState, at: number, members: Members): RoomState 
   const roster = rosterOf(state)
   const { members: before, revision } = roster.parties[at]!
   const party = { members, revision: before.length === 0 ? revision : revision + 1 }
-  const next = { ...state, roster: { ...roster, parties: roster.parties.with(at, party) } }
+  const next = {
+    ...state,
+    roster: { ...roster, parties: roster.parties.map((one, index) => index === at ? party : one) }
+  }
   if (before.length === 0 || match === null || !isOpen(match)) return next
   const seats = new Set(seatsOf(state, [...before, ...members]).map(({ seat }) => seat))
   // The new ballot also refuses a "ready" that is still on its way.
@@ -141,7 +144,7 @@ const departed = (state: RoomState, members: Members, to: RoomId): RoomState => 
   if (party === undefined) return state
   const { departures, parties } = rosterOf(state)
   const roster = {
-    parties: parties.with(party.at, { ...parties[party.at]!, members: [] }),
+    parties: parties.map((one, at) => at === party.at ? { ...one, members: [] } : one),
     departures: [...departures.filter((one) => one.members.length > 0), { members, to }]
   }
   return { ...state, roster }

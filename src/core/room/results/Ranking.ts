@@ -35,7 +35,7 @@ export const sidesOf = <One extends Omit<Entrant, "exit">>(
 /** The first `count` places that no finisher takes up. Two who share place 1 also take up place 2. */
 export const freePlaces = (finished: Verdict["finished"], count: number): ReadonlyArray<number> => {
   const taken = new Set<number>()
-  for (let [, place] of finished.toSorted((a, b) => a[1] - b[1])) {
+  for (let [, place] of [...finished].sort((a, b) => a[1] - b[1])) {
     while (taken.has(place)) place++
     taken.add(place)
   }

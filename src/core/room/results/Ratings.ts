@@ -55,7 +55,10 @@ const changesOf = (players: ReadonlyArray<Placed>, skills: Skills): ReadonlyMap<
     const outcomes = tied.map((_, turn) =>
       turn === 0
         ? asPlaced
-        : ratedIn(teams, order.toSpliced(first, tied.length, ...tied.slice(turn), ...tied.slice(0, turn)))
+        : ratedIn(
+          teams,
+          order.map((at, place) => places[at] === places[tied[0]!] ? tied[(place - first + turn) % tied.length]! : at)
+        )
     )
     for (const at of tied) {
       for (const [member, before] of teams[at]!.entries()) {

@@ -86,7 +86,7 @@ test("the chat outlasts a match, which the last player at the table wins", () =>
   room.moves(bo).chat("Bye")
   room.leave(ada)
   room.leave(bo)
-  expect(room.result).toEqual({ winner: 3 })
+  expect(room.result?.winner).toBe(3)
   room.join("Dee")
   room.start()
   expect(room.lobby.chat).toMatchObject([{ name: "Bo", text: "Bye" }])

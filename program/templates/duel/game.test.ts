@@ -102,11 +102,11 @@ test("a block at the last moment stuns the attacker", () => {
 })
 
 test("a knockout wins the round, and the second one wins the match", () => {
-  for (const [wins, phase, result] of [[0, "intro", null], [1, "result", { winner: 1 }]] as const) {
+  for (const [wins, phase, winner] of [[0, "intro", undefined], [1, "result", 1]] as const) {
     const { hold, of, room } = faceOff({ health: 1 }, { wins })
     hold(1, { quick: true })
     room.tick(quick.startUp + 1 + ticksIn(rules.resultMs))
-    expect([room.view.phase, of(1).wins, room.result]).toEqual([phase, wins + 1, result])
+    expect([room.view.phase, of(1).wins, room.result?.winner]).toEqual([phase, wins + 1, winner])
   }
 })
 
@@ -121,7 +121,7 @@ test("when time runs out, the healthier fighter wins the round", () => {
 test("a player who leaves gives up the match", () => {
   const { room } = faceOff()
   room.leave(1)
-  expect(room.result).toEqual({ winner: 2 })
+  expect(room.result?.players).toMatchObject([{ place: 2, exit: "left" }, { place: 1 }])
 })
 
 test.each(["quick", "heavy", "block"] as const)("the bot beats a player who only uses %s", (button) => {

@@ -38,6 +38,7 @@ describe.skipIf(findChromium() === null)("remembered players in the templates (s
       await picture(page, "duel-search")
     }
     await bo.page.getByText(/Your rating: (1105|895) · 1\. (Ada|Bo) \(1105\)/).waitFor()
+    await bo.page.getByRole("heading", { name: /^(You win \(\+105\)|Ada wins \(−105\))$/ }).waitFor()
     await picture(bo.page, "duel-over")
     await press(bo.page, "Back to the start")
     await bo.page.getByRole("button", { name: "Rated match" }).waitFor()
@@ -50,8 +51,8 @@ describe.skipIf(findChromium() === null)("remembered players in the templates (s
     const project = await installTemplate("party")
     edit(
       join(project, "game.ts"),
-      "    phase: (state, ctx) => {",
-      "    phase: (state, ctx) => {\nif (ctx.players.length > 0) return ctx.end({ winner: 1 })"
+      "  onTurnEnd: (state, ctx) => {",
+      "  onTurnEnd: (state, ctx) => {\nif (ctx.players.length > 0) return ctx.end({ winner: 1 })"
     )
     const url = await serveProject(project)
     const tv = await open(url, { viewport: tvSize })

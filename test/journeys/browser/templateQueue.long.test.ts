@@ -37,8 +37,7 @@ describe.skipIf(findChromium() === null)("remembered players in the templates (s
       await page.getByText(/Looking for an opponent… [1-9]/).waitFor()
       await picture(page, "duel-search")
     }
-    await bo.page.getByText(/Your rating: (1105|895) · 1\. (Ada|Bo) \(1105\)/).waitFor()
-    await bo.page.getByRole("heading", { name: /^(You win \(\+105\)|Ada wins \(−105\))$/ }).waitFor()
+    await bo.page.getByText(/Your rating: (1105 \(\+105\)|895 \(−105\)) · 1\. (Ada|Bo) \(1105\)/).waitFor()
     await picture(bo.page, "duel-over")
     await press(bo.page, "Back to the start")
     await bo.page.getByRole("button", { name: "Rated match" }).waitFor()

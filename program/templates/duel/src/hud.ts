@@ -22,9 +22,7 @@ const winnerOf = ({ players, result, seat, view }: Duel) => {
 const resultOf = (room: Duel) => {
   const { players = [], voided } = room.result ?? {}
   const gone = players.find(({ exit, seat }) => exit !== null && seat !== room.seat)
-  const change = players.find(({ seat }) => seat === room.seat)?.ratingChange
-  const points = change ? ` (${change > 0 ? "+" : "−"}${Math.abs(change)})` : ""
-  return voided ? "Match cancelled" : `${gone ? `${gone.name} left. ` : ""}${winnerOf(room) ?? "Draw"}${points}`
+  return voided ? "Match cancelled" : `${gone ? `${gone.name} left. ` : ""}${winnerOf(room) ?? "Draw"}`
 }
 
 const msLeftIn = (room: Duel) => room.timeLeft("endRound") ?? rules.roundMs

@@ -3,18 +3,20 @@ import { loadLeaderboard, loadPlayer } from "hostless/client"
 import game from "../game.ts"
 import { byId, type Duel } from "./hud.ts"
 
-const show = async () => {
+const show = async ({ result, seat }: Duel) => {
   const [{ rating }, { entries }] = await Promise.all([
     loadPlayer({ game }),
     loadLeaderboard({ game, board: "rating", limit: 3 })
   ])
   const best = entries.map(({ name, rank, score }) => `${rank}. ${name} (${score})`)
-  byId("rating").textContent = [`Your rating: ${rating}`, ...best].join(" · ")
+  const change = result?.players.find((player) => player.seat === seat)?.ratingChange
+  const gain = change ? ` (${change > 0 ? "+" : "−"}${Math.abs(change)})` : ""
+  byId("rating").textContent = [`Your rating: ${rating}${gain}`, ...best].join(" · ")
   byId("rating").hidden = byId("rated").hidden = false
 }
 
 export const showRating = (room: Duel) => {
-  const refresh = () => show().catch(({ reason }) => reason === "invalid" && unsubscribe())
+  const refresh = () => show(room).catch(({ reason }) => reason === "invalid" && unsubscribe())
   let { result } = room
   const unsubscribe = room.subscribe(() => {
     // The servers need a moment to settle a result.

@@ -477,6 +477,8 @@ export class MemoryGame {
             moveOn: () => {},
             act: () => Effect.void,
             present: () => Effect.void,
+            cancel: (_graceMs: number, then: string) =>
+              Effect.sync(() => then === "leave" && this.quit(room, seat, "leave")),
             leave: Effect.sync(() => this.quit(room, seat, "leave"))
           }
         )

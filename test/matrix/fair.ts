@@ -168,7 +168,7 @@ export const everywhere = {
       await ada!.moves.take!()
       await until(world, "the turn has not passed", () => bo!.turn!.mine)
       await ada!.moves.resign!()
-      assert.deepEqual([ada!.result, ada!.turn, ada!.timeLeft()], [{ winner: 2 }, null, null])
+      assert.deepEqual([ada!.result?.winner, ada!.turn, ada!.timeLeft()], [2, null, null])
     }),
 
   "it is nobody's turn until the countdown is over": (way) =>

@@ -5,7 +5,7 @@ import { expect } from "vitest"
 import type { GameRoom, MatchEnd } from "../../../src/browser/client/index.ts"
 import { game, move, outOfTurn, type PlayerContext } from "../../../src/entries/games.ts"
 import type { Play } from "../../mutation/Mutant.ts"
-import { type Stage, staged } from "../players/stage.ts"
+import { codeOf, type Stage, staged } from "../players/stage.ts"
 
 const features = [
   "teams",
@@ -75,11 +75,9 @@ type Pages = Record<string, Page>
 const meet = async (stage: Stage, has: Has): Promise<Pages> => {
   const open = (name: string, options: object) => stage.open(name, options) as unknown as Promise<Page>
   const pages: Pages = {}
-  if (has.parties) {
-    let code = ""
-    pages["Ada"] = await open("Ada", { party: true })
-    pages["Ada"].offerCode((offer) => code = offer.code!)
-    pages["Bo"] = await open("Bo", { code })
+  for (const [leader, friend] of has.parties ? [["Ada", "Bo"], ["Cy", "Di"]] as const : []) {
+    pages[leader] = await open(leader, { party: true })
+    pages[friend] = await open(friend, { code: codeOf(pages[leader] as never) })
   }
   const way = has.teams ?? has.parties ?? has.ratings ? { quickMatch: true } : { room: "table" }
   for (const name of names) pages[name] ??= await open(name, way)
@@ -168,7 +166,8 @@ const tell = (has: Has): Promise<void> => {
     const lastExits = { ...has.bots && { Cy: "replaced" }, ...has.leavers && { Ada: "left" } }
     const firstExits = has.rematches ? { ...has.leavers && { Ada: "resigned" } } : lastExits
     const isRated = await playMatch(stage, has, pages, firstExits, ended)
-    if (!has.parties) expect(isRated).toBe(has.ratings === true)
+    // Without teams, friends are opponents.
+    expect(isRated).toBe(has.ratings === true && (has.teams === true || has.parties !== true))
     if (has.rematches) expect(await playMatch(stage, has, pages, lastExits, ended)).toBe(false)
   }, { nodes: ["server"], hooks })
 }

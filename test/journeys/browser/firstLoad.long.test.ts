@@ -110,9 +110,9 @@ describe.skipIf(findChromium() === null)("a guest's first load (skipped without 
     await founder.close()
     rest.resolve()
     await press(guest, "Continue without them")
-    await guest.getByText("Your turn").waitFor()
     await press(guest, "Add 1")
-    await guest.getByText("6 of 21").waitFor()
+    await guest.getByText("It is not your turn").waitFor()
+    await guest.getByText("5 of 21").waitFor()
     assert.deepEqual(errors, [])
   })
 

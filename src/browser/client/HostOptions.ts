@@ -1,6 +1,6 @@
 /** What `host` takes and returns. These types are apart from it, because the module that it loads on demand needs them too. */
 import type { AnyGame } from "../../games/Game.ts"
-import type { ConnectOptions } from "./connect.ts"
+import type { ConnectOptions } from "./ConnectOptions.ts"
 import type { Room } from "./Room.ts"
 import type { Absence, TabStatus } from "./tab/TabStatus.ts"
 

@@ -18,8 +18,9 @@ export type { Leaderboard, LeaderboardEntry } from "../../protocol/Leaderboard.t
 export type { RecordingInfo, RecordingOptions } from "../../protocol/RecordingInfo.ts"
 export type { PeerRoute, RoutesStatus } from "../../protocol/Routes.ts"
 export { ClientError, type ClientErrorReason } from "./ClientError.ts"
-export { connect, type ConnectOptions } from "./connect.ts"
+export { connect } from "./connect.ts"
 export type { QueuePlace } from "./Connection.ts"
+export type { ConnectOptions } from "./ConnectOptions.ts"
 export type { GameRoom, Turn } from "./Context.ts"
 /** For the modules that the Vite plugin writes. @internal */
 export { absentRule, describedGame } from "./DescribedGame.ts"

@@ -3,7 +3,6 @@ import { Clock, Effect, Layer, Stream, Struct } from "effect"
 import { relevant } from "../../core/diagnosis/Diagnose.ts"
 import { rulesOf } from "../../core/host/RulesId.ts"
 import { closedRooms, type UpdateStatus } from "../../core/replication/updates/Rollout.ts"
-import { isFull } from "../../core/room/Outbox.ts"
 import { type RoomState, standingsOf } from "../../core/room/Room.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { mainRoom, type PeerId } from "../../protocol/Ids.ts"
@@ -33,26 +32,13 @@ import * as NoHostReason from "../consensus/election/NoHostReason.ts"
 import * as StorageWait from "../host/faults/StorageWait.ts"
 import { Supervision } from "../host/faults/Supervision.ts"
 import { inline } from "../network/queues/Subscribers.ts"
-import { playersIn, playersWith, unscoredIn } from "./PlayerStatuses.ts"
+import { playersIn, playersWith, roomOf, unscoredIn } from "./PlayerStatuses.ts"
 
 /** How long a disconnected peer stays listed in the status, so that users can see that it left. */
 const downShownMs = 10_000
 
 export const playersOf = (game: AnyGame, state: RoomState): Status["players"] =>
   playersWith(game, state, standingsOf(game, state))
-
-export const roomOf = (game: AnyGame, state: RoomState, lag: ReadonlyMap<PeerId, number>): Status["rooms"][number] => ({
-  room: state.room,
-  game: game.name,
-  state: state.ended ? "ended" : state.match?.stage ?? "open",
-  seq: state.seq,
-  clock: state.clock,
-  seats: state.seats.length,
-  lag: Object.fromEntries(lag),
-  ...(state.suspended && { suspended: { rule: state.suspended.rule, sinceMs: state.suspended.atMs } }),
-  ...(state.stranded && { suspended: { rule: "migrations", sinceMs: state.stranded.atMs } }),
-  ...(state.outbox && { effects: { pending: state.outbox.pending.length, isFull: isFull(state) } })
-})
 
 /** The new host itself reports no failover time. */
 const seenBy = (self: PeerId, reign: Status["reigns"][number]): Status["reigns"][number] =>

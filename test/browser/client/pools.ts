@@ -1,6 +1,7 @@
 /** Pools of one runner and one gateway, each with its own version of a game, behind the public client. */
 import { Context, Effect, Layer, Scope } from "effect"
-import { connectIn, type ConnectOptions } from "../../../src/browser/client/connect.ts"
+import { connectIn } from "../../../src/browser/client/connect.ts"
+import type { ConnectOptions } from "../../../src/browser/client/ConnectOptions.ts"
 import type { Endpoint } from "../../../src/browser/client/index.ts"
 import { sourceOf } from "../../../src/core/network/admission/Source.ts"
 import type { AnyGame } from "../../../src/games/Game.ts"

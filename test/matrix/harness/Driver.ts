@@ -1,6 +1,6 @@
 /** What an engine provides, so that every story can run on it. */
 import type { Context, Layer } from "effect"
-import type { ConnectOptions } from "../../../src/browser/client/connect.ts"
+import type { ConnectOptions } from "../../../src/browser/client/ConnectOptions.ts"
 import type { Endpoint, HostOptions, Room } from "../../../src/browser/client/index.ts"
 import type { AnyGame } from "../../../src/entries/games.ts"
 import type { VirtualLan } from "../../../src/layers/node/virtual/VirtualLan.ts"

@@ -27,6 +27,7 @@ import { ClientRequests } from "./ClientRequests.ts"
 import { decodeOutcomes } from "./Commands.ts"
 import { Deploys } from "./Deploys.ts"
 import { Housekeeping, type Opening } from "./Housekeeping.ts"
+import * as InspectedLeader from "./InspectedLeader.ts"
 import { ProposalQueue } from "./ProposalQueue.ts"
 import { Rooms } from "./Rooms.ts"
 import { Vetting } from "./Vetting.ts"
@@ -233,7 +234,7 @@ export const layer = Layer.scoped(
     const dev = yield* DevHooks
     if (dev !== null) {
       rooms.watch({ logged: dev.logged })
-      yield* dev.startLeader({
+      yield* dev.startEngine(InspectedLeader.engineOf({
         context: { game, self, nowMs, wallMs: () => clock.unsafeCurrentTimeMillis() },
         present: rooms.present,
         isHost: () => election.now().role === "host",
@@ -241,7 +242,7 @@ export const layer = Layer.scoped(
         wake: work.open,
         followers,
         submit
-      })
+      }))
     }
 
     const heirs = Effect.map(

@@ -32,8 +32,8 @@ import { encodeBody } from "../../../protocol/Frame.ts"
 import type { PeerId, RoomId, Seq } from "../../../protocol/Ids.ts"
 import type { RulesId } from "../../../protocol/RulesId.ts"
 import { guard } from "../../../protocol/Validation.ts"
-import type { Order } from "../ticking/DevHooks.ts"
 import { freshSecret } from "../ticking/Seeds.ts"
+import type { Order } from "./InspectedLeader.ts"
 import type { RoomsService } from "./Rooms.ts"
 
 interface Renewal {

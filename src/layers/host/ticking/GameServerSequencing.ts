@@ -26,6 +26,7 @@ import * as HandingOver from "./HandingOver.ts"
 import * as HostContext from "./HostContext.ts"
 import { Hosting, type IsSure } from "./Hosting.ts"
 import { HostLock } from "./HostLock.ts"
+import * as InspectedHost from "./InspectedHost.ts"
 import { Ordering } from "./Ordering.ts"
 import * as PairDriver from "./PairDriver.ts"
 import * as Seating from "./Seating.ts"
@@ -148,7 +149,7 @@ export const layer = Layer.scoped(
     }
     context.sleep = sleep && (yield* sleep(host))
     context.port = backend && (yield* backend.start(host))
-    yield* (yield* DevHooks)?.startHost(host) ?? Effect.void
+    yield* (yield* DevHooks)?.startEngine(InspectedHost.engineOf(host)) ?? Effect.void
     const pairing = yield* Pairing
     const resume = alone(syncing.askAgain)
     context.pair = pairing &&

@@ -1,5 +1,8 @@
-/** A metric of how evenly a host ticks. */
+/** How evenly a host ticks: how far it may fall behind, and a metric of its deviation. */
 import { Metric, MetricBoundaries, type MetricLabel } from "effect"
+
+/** A host that falls further behind than this many ticks skips them. */
+export const ticksBehindMax = 8
 
 const boundsMs = [0.1, 0.25, 0.5, 0.75, 1, 1.5, 2, 3, 4, 6, 8, 12, 16, 25, 50, 100, 250]
 

@@ -10,10 +10,8 @@ import type { HostContext } from "./HostContext.ts"
 import type { Hosting } from "./Hosting.ts"
 import type { HostLock } from "./HostLock.ts"
 import type { Ordering } from "./Ordering.ts"
-import { Pace } from "./Pace.ts"
+import { Pace, ticksBehindMax } from "./Pace.ts"
 
-/** A host that falls further behind than this many ticks skips them. */
-export const ticksBehindMax = 8
 /** A host that has worked for a whole period without sleeping pauses for this long, to receive inputs. */
 const restMs = 1
 /** Node's timers count whole milliseconds, and can fire this much too early. That is not worth another wake-up. */

@@ -7,9 +7,8 @@ import { phaseOf } from "../../../core/room/Phase.ts"
 import type { Draft, RoomState } from "../../../core/room/Room.ts"
 import type { PeerId, RoomId } from "../../../protocol/Ids.ts"
 import { RoomsError } from "../../../services/clients/RoomsError.ts"
-import type { DevContext } from "../../host/ticking/DevHooks.ts"
+import type { DevContext, Engine } from "../../host/ticking/DevHooks.ts"
 import type { Call } from "../rooms/Queries.ts"
-import type { Engine } from "./Engines.ts"
 import { failureOf, type Quietly } from "./Replaying.ts"
 
 const unavailable = (detail: string): RoomsError => new RoomsError({ reason: "unavailable", detail })

@@ -30,11 +30,10 @@ import type { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import { every, runner, supervised } from "../../../services/node/Supervisor.ts"
 import { openRecordingFile } from "../../../upgrade/Recording.ts"
 import * as BotsPlaying from "../../clients/BotsPlaying.ts"
-import { DevHooks } from "../../host/ticking/DevHooks.ts"
+import { DevHooks, type Engine } from "../../host/ticking/DevHooks.ts"
 import type { Call } from "../rooms/Queries.ts"
 import { invalid, roomOf } from "../rooms/Requests.ts"
 import { DevHost } from "./DevHost.ts"
-import { type Engine, ofHost, ofLeader } from "./Engines.ts"
 import { failureOf, type Quietly, replay, replayAfresh, stateAt } from "./Replaying.ts"
 import { misfitOf, type Rerun, rerun, rerunMoves } from "./Rerunning.ts"
 
@@ -251,8 +250,7 @@ export class DevRooms {
   readonly layer: Layer.Layer<never> = Layer.merge(
     Layer.succeed(CurrentDevRooms, this),
     Layer.succeed(DevHooks, {
-      startHost: (host) => this.start(ofHost(host)),
-      startLeader: (leader) => this.start(ofLeader(leader)),
+      startEngine: (engine) => this.start(engine),
       startClients: Effect.map(runner<CurrentGame | GameClient>("inspector's bots"), (run) => void (this.runBot = run)),
       applied: (state, event) => this.host?.timelines.applied(state, event),
       logged: (...logged) => this.quietly(() => this.host?.timelines.logged(...logged)),

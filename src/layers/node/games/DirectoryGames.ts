@@ -15,6 +15,7 @@ import { copyOf } from "../../storage/sqlite/SqliteCopy.ts"
 import { fileIn } from "../../storage/sqlite/SqliteName.ts"
 import { refused } from "../../storage/StoredForms.ts"
 import * as EmbeddedCopies from "../EmbeddedCopies.ts"
+import type { Failure, Source } from "./GameSource.ts"
 import { statesIn } from "./JournalStates.ts"
 import * as OtherGames from "./OtherGames.ts"
 import { peerFolders } from "./PeerFolders.ts"
@@ -23,17 +24,6 @@ export interface Options extends Pick<ClusterStorageSqlite.Options, "thread"> {
   readonly dataDir: string
   readonly game: AnyGame
   readonly cluster: string
-}
-
-export type Rooms<E> = Stream.Stream<RoomState | null, E>
-export type Failure = { readonly detail: string }
-
-/** One place in which a game has stored rooms. */
-export interface Source {
-  readonly game: string
-  readonly rooms: Rooms<Failure>
-  /** The file, if this is an embedded storage. Only that has players and replays. */
-  readonly file?: string
 }
 
 /** Both parts of `GAME-CLUSTER` may have hyphens, so the hash decides. It cannot if the cluster's name has lost characters. */
@@ -87,7 +77,7 @@ const make = Effect.fnUntraced(
     const sources: ReadonlyArray<Source> = [
       ...entries.filter((name) => /-[\da-f]{8}\.sqlite$/.test(name)).map((name) => ofEmbedded(options, name)),
       ...entries.flatMap((name) => ofVoter(options, name)),
-      ...hasPeer ? yield* (yield* peerGames).sourcesIn(options) : []
+      ...hasPeer ? yield* (yield* peerGames).sourcesIn(dataDir, options.game) : []
     ]
     /** A file that cannot be read may hold anything. */
     const hasRows = (

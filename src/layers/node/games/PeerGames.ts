@@ -10,7 +10,7 @@ import * as StoredFiles from "../../host/port/StoredFiles.ts"
 import { namesIn } from "../../host/sleeping/Directory.ts"
 import * as SleeperFile from "../../host/sleeping/SleeperFile.ts"
 import * as JournalFiles from "../../storage/journal/JournalFiles.ts"
-import type { Failure, Options, Rooms, Source } from "./DirectoryGames.ts"
+import type { Failure, Rooms, Source } from "./GameSource.ts"
 
 const stateOf = (room: StoredRoom): RoomState | null => "detail" in room ? null : room
 
@@ -39,7 +39,7 @@ const inRaftLog = (game: AnyGame, directory: string): Rooms<Failure> =>
     Stream.map(stateOf)
   )
 
-export const sourcesIn = Effect.fnUntraced(function*({ dataDir, game }: Options) {
+export const sourcesIn = Effect.fnUntraced(function*(dataDir: string, game: AnyGame) {
   const ofFolder = (folder: string, read: typeof inJournal): Effect.Effect<ReadonlyArray<Source>, Failure> =>
     Effect.map(
       JournalFiles.gamesIn(join(dataDir, folder)),

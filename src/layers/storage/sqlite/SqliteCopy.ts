@@ -10,8 +10,7 @@ import * as Fs from "node:fs/promises"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { promisify } from "node:util"
-import type { ClusterStorageError } from "../../../services/cluster/ClusterStorage.ts"
-import { refused } from "../StoredForms.ts"
+import { ClusterStorageError } from "../../../services/cluster/ClusterStorage.ts"
 import * as LockedFiles from "./LockedFiles.ts"
 import { logHeaderBytes } from "./WriteAheadLog.ts"
 
@@ -66,7 +65,11 @@ export const copyOf = Effect.fnUntraced(
     const attempt = <A>(run: () => Promise<A>): Effect.Effect<A, ClusterStorageError> =>
       Effect.tryPromise({
         try: run,
-        catch: (error) => refused(`Cannot copy ${file} to ${tmpdir()} (${(error as Error).message}).`)
+        catch: (error) =>
+          new ClusterStorageError({
+            reason: "refused",
+            detail: `Cannot copy ${file} to ${tmpdir()} (${(error as Error).message}).`
+          })
       })
     const directory = yield* Effect.acquireRelease(
       attempt(() => Fs.mkdtemp(join(tmpdir(), "hostless-copy-"))),
@@ -74,8 +77,9 @@ export const copyOf = Effect.fnUntraced(
     )
     const copy = join(directory, "rooms.sqlite")
     if (yield* Effect.uninterruptible(attempt(() => copyWhole(file, copy)))) return copy
-    return yield* refused(
-      `${file} changes faster than it can be copied. Read its rooms through the server, with --url.`
-    )
+    return yield* new ClusterStorageError({
+      reason: "refused",
+      detail: `${file} changes faster than it can be copied. Read its rooms through the server, with --url.`
+    })
   }
 )

@@ -4,7 +4,7 @@
  */
 import { Command, Options } from "@effect/cli"
 import { Console, Effect } from "effect"
-import type { ElectionBy } from "../src/layers/engine/Engine.ts"
+import type { ElectionBy } from "../src/layers/peer/engine/Engine.ts"
 import * as ExitCode from "../src/programs/cli/ExitCode.ts"
 import * as Figures from "../src/programs/cli/Figures.ts"
 import * as OptionChecks from "../src/programs/cli/OptionChecks.ts"

@@ -161,7 +161,7 @@ const program = async (dir) => {
       codeSplitting: { groups: await cachedGroups() }
     }
   )
-  await bundle(dir, { input: "src/layers/storage/sqlite/sqliteThreadMain.ts" })
+  await bundle(dir, { input: "src/layers/sqlite/sqliteThreadMain.ts" })
   await bundle(dir, { input: "src/programs/rules/compiler.ts" }, { format: "cjs", entryFileNames: "[name].cjs" })
   await bundle(dir, { input: "src/programs/help.ts" }, { format: "cjs", entryFileNames: "[name].cjs" })
   writeFileSync(join(dir, "overview.json"), execFileSync(process.execPath, [join(dir, "overview.cjs")]))
@@ -178,7 +178,7 @@ const studies = (dir) =>
       flooder: "bench/flood/flooder.ts",
       frames: "bench/frames/node.ts",
       raftNode: "bench/raft/node.ts",
-      sqliteThreadMain: "src/layers/storage/sqlite/sqliteThreadMain.ts"
+      sqliteThreadMain: "src/layers/sqlite/sqliteThreadMain.ts"
     },
     // `feel` plays the arena template.
     resolve: { alias: { "hostless/games": join(root, "src/entries/games.ts") } }

@@ -3,7 +3,7 @@ import { listingOf } from "../../src/core/host/sequencer/Sleep.ts"
 import * as Room from "../../src/core/room/Room.ts"
 import { digest } from "../../src/core/room/SeatTokens.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
-import * as SleeperFile from "../../src/layers/host/sleeping/SleeperFile.ts"
+import * as SleeperFile from "../../src/layers/peer/sleeping/SleeperFile.ts"
 import type { RoomId } from "../../src/protocol/Ids.ts"
 import type { ReignRef } from "../../src/protocol/Reign.ts"
 

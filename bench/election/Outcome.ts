@@ -1,5 +1,5 @@
 /** The results of `npm run bench -- election` for one algorithm and scenario, and their report. */
-import type { ElectionBy } from "../../src/layers/engine/Engine.ts"
+import type { ElectionBy } from "../../src/layers/peer/engine/Engine.ts"
 import * as Figures from "../../src/programs/cli/Figures.ts"
 
 export interface Outcome {

@@ -1,6 +1,6 @@
 /** Kills or pauses the host in a cluster of real processes on loopback. */
 import { Duration, Effect, Random } from "effect"
-import type { ElectionBy } from "../../src/layers/engine/Engine.ts"
+import type { ElectionBy } from "../../src/layers/peer/engine/Engine.ts"
 import * as Figures from "../../src/programs/cli/Figures.ts"
 import * as BenchCluster from "../../src/programs/measure/bench/BenchCluster.ts"
 import * as Lineage from "../../src/programs/measure/bench/Lineage.ts"

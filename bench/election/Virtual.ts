@@ -3,9 +3,9 @@
  * be cut off from each other.
  */
 import { Effect } from "effect"
-import type { ElectionBy } from "../../src/layers/engine/Engine.ts"
 import * as VirtualLan from "../../src/layers/node/virtual/VirtualLan.ts"
 import * as VirtualNode from "../../src/layers/node/virtual/VirtualNode.ts"
+import type { ElectionBy } from "../../src/layers/peer/engine/Engine.ts"
 import * as Figures from "../../src/programs/cli/Figures.ts"
 import { decodeBody, lengthBytes } from "../../src/protocol/Frame.ts"
 import { mainRoom } from "../../src/protocol/Ids.ts"

@@ -1,7 +1,7 @@
 /** The CPU cost of journalling many rooms. */
 import { FileSystem } from "@effect/platform"
 import { Effect, Layer } from "effect"
-import * as JournalFiles from "../../src/layers/storage/journal/JournalFiles.ts"
+import * as JournalFiles from "../../src/layers/peer/journal/JournalFiles.ts"
 import type { RoomId } from "../../src/protocol/Ids.ts"
 import { CurrentGame } from "../../src/services/host/CurrentGame.ts"
 import { ClusterConfig } from "../../src/services/node/ClusterConfig.ts"

@@ -213,7 +213,7 @@ export const Command = Schema.Struct({
 })
 export type Command = typeof Command.Type
 
-/** See `layers/host/committed/RoomsMachine`. */
+/** See `layers/peer/committed/RoomsMachine`. */
 export const LogSnapshot = Schema.Struct({
   format: Schema.Literal(verdictFormat),
   content: Schema.Union(

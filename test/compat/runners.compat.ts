@@ -8,14 +8,14 @@ import { DatabaseSync } from "node:sqlite"
 import { assert, describe, test, vi } from "vitest"
 import { Gather } from "../../src/entries/games.ts"
 import * as DirectoryLock from "../../src/layers/network/identity/DirectoryLock.ts"
-import * as VoterFiles from "../../src/layers/node/conversion/VoterFiles.ts"
-import * as EmbeddedStorage from "../../src/layers/node/EmbeddedStorage.ts"
+import * as EmbeddedStorage from "../../src/layers/node/directory/EmbeddedStorage.ts"
 import { mainRoom } from "../../src/protocol/Ids.ts"
 import { ClusterStorage, type ClusterStorageService } from "../../src/services/cluster/ClusterStorage.ts"
 import { CurrentGame } from "../../src/services/host/CurrentGame.ts"
 import { ClusterConfig } from "../../src/services/node/ClusterConfig.ts"
 import { Supervisor } from "../../src/services/node/Supervisor.ts"
 import { contentsOf } from "../../src/upgrade/runners/StorageLog.ts"
+import * as VoterFiles from "../../src/upgrade/runners/VoterFiles.ts"
 import { Lan, run, temporaryDirectory } from "../journeys/process/nodes.ts"
 import { hasPostgres, postgres, session } from "../journeys/process/postgres.ts"
 import { programsFor, restore } from "./golden.ts"
@@ -42,7 +42,7 @@ const opened = <A>(
   game: string,
   use: (storage: ClusterStorageService) => Effect.Effect<A, unknown>
 ) => {
-  const thread = join(head, "dist/layers/storage/sqlite/sqliteThreadMain.js")
+  const thread = join(head, "dist/layers/sqlite/sqliteThreadMain.js")
   const layer = Layer.provide(EmbeddedStorage.layer({ dataDir, thread }, { address: "127.0.0.1", port: 43234 }), [
     CurrentGame.layer({ ...Gather, name: game }),
     ClusterConfig.layer({ cluster: "golden" }),

@@ -1,7 +1,7 @@
 /** How a release produces the golden data of a published game: sleeping rooms, waiting effects, crashes and updates. */
 import { expect } from "vitest"
 import type { Room } from "../../src/browser/client/index.ts"
-import { saveEveryMs } from "../../src/layers/host/sleeping/IndexFiles.ts"
+import { saveEveryMs } from "../../src/layers/peer/sleeping/IndexFiles.ts"
 import { idOfRoom } from "../../src/protocol/Unlisted.ts"
 import { agreed, sleep } from "../journeys/process/nodes.ts"
 import { type Choice, type Deployment, type Shape, until } from "./deployment.ts"

@@ -8,7 +8,7 @@ import { type Change, Rota } from "../../src/core/tab/checkpoints/Rota.ts"
 import { UsedEpochs } from "../../src/core/tab/checkpoints/UsedEpochs.ts"
 import type { Checkpoint } from "../../src/protocol/Checkpoint.ts"
 import { Epoch, mainRoom, type PeerId, RoomId } from "../../src/protocol/Ids.ts"
-import { notebook } from "../layers/host/actions/notebook.ts"
+import { notebook } from "../layers/hosting/actions/notebook.ts"
 import { cardOf, idOf } from "./roles/cards.ts"
 
 const game = notebook("tick")

@@ -2,7 +2,7 @@ import { Schema } from "effect"
 import { assert, expect, it } from "vitest"
 import { game, Gather, move, withoutDraft } from "../../src/entries/games.ts"
 import { testRoom } from "../../src/tools/testkit/index.ts"
-import { notebook, type Notes, scribbling } from "../layers/host/actions/notebook.ts"
+import { notebook, type Notes, scribbling } from "../layers/hosting/actions/notebook.ts"
 
 const players = ["Ada", "Bo"]
 

@@ -26,19 +26,19 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "keeping a replaced Raft log",
-    edits: [edit("layers/host/committed/MatchStorage.ts", "names.length > 0", "false")],
+    edits: [edit("layers/peer/committed/MatchStorage.ts", "names.length > 0", "false")],
     scenario: { way: "committed", title: recovery },
     caughtBy: /^kept: 0/
   },
   {
     lacks: "keeping the rooms of a deposed runner",
-    edits: [edit("layers/cluster/runner/Shards.ts", "this.onDeposed(shown)", "{}")],
+    edits: [edit("layers/server/rooms/Shards.ts", "this.onDeposed(shown)", "{}")],
     scenario: { way: "runners", title: "runners that were cut off return with her move" },
     caughtBy: /^kept: 0/
   },
   {
     lacks: "checking the claim that nothing was lost",
-    edits: [edit("layers/host/ticking/ReplicaFolding.ts", "{ ...change, nothingLost }", "change")],
+    edits: [edit("layers/peer/ticking/ReplicaFolding.ts", "{ ...change, nothingLost }", "change")],
     scenario: { way: "servers", title: "her side of a split loses" },
     caughtBy: /^claim/
   }

@@ -1,7 +1,7 @@
 /** What a deletion leaves on the disks of servers. */
 import { Schema } from "effect"
 import { roomIdOf } from "../../src/protocol/RoomName.ts"
-import { roomOf } from "../layers/host/backend/api/ids.ts"
+import { roomOf } from "../layers/hosting/backend/api/ids.ts"
 import type { Play } from "../mutation/Mutant.ts"
 import { ada, bo, check, cy, dayMs, type Entry, id, reasonOf, run, shopFor, State, type Steps } from "./backendGame.ts"
 import { stories } from "./backendStories.ts"

@@ -1,6 +1,6 @@
 /** A backend's calls, on servers and on runners. */
 import { roomIdOf } from "../../src/protocol/RoomName.ts"
-import { roomOf } from "../layers/host/backend/api/ids.ts"
+import { roomOf } from "../layers/hosting/backend/api/ids.ts"
 import { ada, bo, canSleep, check, cy, dayMs, emittedFrom, type Entry, id, reasonOf } from "./backendGame.ts"
 import { modes } from "./modes.ts"
 

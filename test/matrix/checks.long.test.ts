@@ -1,5 +1,5 @@
 import { assert, it } from "vitest"
-import { worldOf } from "../layers/host/checks/world.ts"
+import { worldOf } from "../layers/hosting/checks/world.ts"
 import { story } from "./ways.ts"
 
 it.each(["servers", "runners", "tabs"] as const)("nodes validate and compare only what has changed (%s)", (way) => {

@@ -25,7 +25,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "sending an expired room's copy with its end",
-    edits: [edit("layers/host/sleeping/SleepStore.ts", "SleeperFile.openCopy(game, end.bytes, 1)", "null")],
+    edits: [edit("layers/peer/sleeping/SleepStore.ts", "SleeperFile.openCopy(game, end.bytes, 1)", "null")],
     scenario: { way: "servers", title: "only a node that was added after the expiry remains" },
     caughtBy: /^stuck: room restored/
   }

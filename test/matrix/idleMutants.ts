@@ -43,7 +43,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "an event for a follower that is behind",
-    edits: [edit("layers/host/ticking/Syncing.ts", "idle?.nudge(state)", "void state")],
+    edits: [edit("layers/peer/ticking/Syncing.ts", "idle?.nudge(state)", "void state")],
     scenario: { way: "quorum", title: "a last move that no follower has received is sent again" },
     caughtBy: /^repair/
   },

@@ -27,7 +27,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "keeping seats while a successor waits",
     killed,
     /^seats/,
-    edit("layers/cluster/runner/HostedRoom.ts", "this.context.membership?.isAwaited(nowMs)", "false")
+    edit("layers/server/rooms/HostedRoom.ts", "this.context.membership?.isAwaited(nowMs)", "false")
   ),
   mutant(
     "giving up the outage allowance for a successor",

@@ -3,7 +3,7 @@ import { Effect, Layer } from "effect"
 import { DatabaseSync } from "node:sqlite"
 import type { Statement } from "../../src/core/storage/Sql.ts"
 import { game, move, Schema } from "../../src/entries/games.ts"
-import { schema } from "../../src/layers/storage/replays/ReplayTables.ts"
+import { schema } from "../../src/layers/hosting/replays/ReplayTables.ts"
 import { ClusterStorageError } from "../../src/services/cluster/ClusterStorage.ts"
 import { ReplayDatabase } from "../../src/services/storage/ReplayDatabase.ts"
 

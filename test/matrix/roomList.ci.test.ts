@@ -1,5 +1,5 @@
 import { assert, it } from "vitest"
-import { notebook } from "../layers/host/actions/notebook.ts"
+import { notebook } from "../layers/hosting/actions/notebook.ts"
 import { inModes } from "./inModes.ts"
 import { story } from "./ways.ts"
 

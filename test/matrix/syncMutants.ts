@@ -2,8 +2,8 @@
 import { type Edit, edit, type Mutant } from "../mutation/Mutant.ts"
 import type { Scenario } from "./syncStories.ts"
 
-const [policy, journal] = ["core/room/Durability.ts", "layers/storage/journal/JournalWriter.ts"]
-const engine = "layers/cluster/runner/RunnerEngine.ts"
+const [policy, journal] = ["core/room/Durability.ts", "layers/peer/journal/JournalWriter.ts"]
+const engine = "layers/server/RunnerEngine.ts"
 
 const unheld = edit(journal, "syncer.written(this.writing)", "background.written([])")
 
@@ -46,7 +46,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   unsynced("a skipped epoch", edit(policy, "return skipsEpoch(before, after)", "return false")),
   {
     lacks: "syncing the sleeping rooms that a restart finds",
-    edits: [edit("layers/host/sleeping/Scanning.ts", "all.slice(-unsyncedMax)", "[]")],
+    edits: [edit("layers/peer/sleeping/Scanning.ts", "all.slice(-unsyncedMax)", "[]")],
     scenario: { rule: "a restart syncs the file of a sleeping room before it removes the previous one" },
     caughtBy: /^lost:/
   },
@@ -102,7 +102,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "storing the actions that a standby takes over",
     edits: [
       edit(
-        "layers/cluster/runner/HostedRoom.ts",
+        "layers/server/rooms/HostedRoom.ts",
         "this.usedAtMs = this.hostedAtMs",
         "this.moves = []\nthis.usedAtMs = this.hostedAtMs"
       )

@@ -1,6 +1,6 @@
 import { Schema } from "effect"
 import { assert, describe, it } from "vitest"
-import { archiveName, numbered, roomOf } from "../../src/layers/storage/journal/Disk.ts"
+import { archiveName, numbered, roomOf } from "../../src/layers/peer/journal/Disk.ts"
 import { RoomId } from "../../src/protocol/Ids.ts"
 import { roomIdOf } from "../../src/protocol/RoomName.ts"
 import { fc } from "../setup/chance.ts"

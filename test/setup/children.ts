@@ -10,9 +10,9 @@ const here = (path: string): string => fileURLToPath(new URL(path, import.meta.u
 
 const sources = {
   /** The thread of a SQLite file. */
-  sqliteThread: "../../src/layers/storage/sqlite/sqliteThreadMain.ts",
+  sqliteThread: "../../src/layers/sqlite/sqliteThreadMain.ts",
   /** That thread on a disk that fails. */
-  sqliteFaultyThread: "../layers/storage/sqlite/faultyThread.ts",
+  sqliteFaultyThread: "../layers/server/storage/embedded/faultyThread.ts",
   /** A process that writes to a storage. */
   storageChild: "../layers/consensus/raft/storageChild.ts",
   identityChild: "../layers/network/identity/identityChild.ts",

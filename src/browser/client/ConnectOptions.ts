@@ -1,7 +1,7 @@
 /** What an app can pass to `connect`. */
 import type { Download } from "../../core/client/session/PieceReader.ts"
 import type { AnyGame } from "../../games/Game.ts"
-import { ClientError } from "./ClientError.ts"
+import type { ClientError } from "./ClientError.ts"
 import type { QueuePlace } from "./Connection.ts"
 import type { Motion } from "./Play.ts"
 import type { JoinOptions, PrivateViewOf, ViewOf } from "./Room.ts"

@@ -22,7 +22,7 @@ import { type Peer, PeerLinks } from "../../services/PeerLinks.ts"
 import { Journal } from "../../services/storage/Journal.ts"
 import * as NodeStates from "../consensus/election/NodeStates.ts"
 import * as NoHostReason from "../consensus/election/NoHostReason.ts"
-import * as StorageWait from "../host/faults/StorageWait.ts"
+import * as StorageWait from "../hosting/faults/StorageWait.ts"
 import { select } from "../network/queues/Select.ts"
 import * as Networks from "../network/sockets/Networks.ts"
 

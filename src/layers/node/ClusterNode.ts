@@ -25,16 +25,8 @@ import { PeerLinks } from "../../services/PeerLinks.ts"
 import * as DiskHealth from "../../services/storage/DiskHealth.ts"
 import * as ClientGatewayUdp from "../clients/sessions/ClientGatewayUdp.ts"
 import * as SessionsServed from "../clients/sessions/SessionsServed.ts"
-import * as GatewayEngine from "../cluster/gateway/GatewayEngine.ts"
-import { KnownRegistry } from "../cluster/KnownRegistry.ts"
-import * as Monitoring from "../cluster/Monitoring.ts"
-import { OwnLink } from "../cluster/OwnLink.ts"
-import * as RunnerEngine from "../cluster/runner/RunnerEngine.ts"
-import * as RunnerPlaces from "../cluster/RunnerPlaces.ts"
-import * as SharedLayers from "../cluster/SharedLayers.ts"
-import * as SignIns from "../cluster/stores/SignIns.ts"
-import * as TrustedKeysStored from "../cluster/TrustedKeysStored.ts"
-import * as PlayersStored from "../host/players/PlayersStored.ts"
+import { limitsOf } from "../hosting/process/NodeLimits.ts"
+import * as RuleTimeouts from "../hosting/process/RuleTimeouts.ts"
 import * as PageOperations from "../http/page/PageOperations.ts"
 import * as PageServerHttp from "../http/page/PageServerHttp.ts"
 import * as WebGatewayHttp from "../http/page/WebGatewayHttp.ts"
@@ -45,14 +37,22 @@ import * as BeatChannelNone from "../network/health/BeatChannelNone.ts"
 import * as NodeIdentityFixed from "../network/identity/NodeIdentityFixed.ts"
 import * as NodeIdentityFresh from "../network/identity/NodeIdentityFresh.ts"
 import * as PeerLinksTcp from "../network/links/PeerLinksTcp.ts"
-import type * as ClusterStoragePostgres from "../storage/postgres/ClusterStoragePostgres.ts"
-import * as ReplayDatabaseSqlite from "../storage/replays/ReplayDatabaseSqlite.ts"
-import * as EmbeddedStorage from "./EmbeddedStorage.ts"
-import { statesIn } from "./games/JournalStates.ts"
-import * as OtherGames from "./games/OtherGames.ts"
+import * as GatewayEngine from "../server/gateway/GatewayEngine.ts"
+import { KnownRegistry } from "../server/placement/KnownRegistry.ts"
+import { OwnLink } from "../server/placement/OwnLink.ts"
+import * as RunnerPlaces from "../server/placement/RunnerPlaces.ts"
+import * as TrustedKeysStored from "../server/placement/TrustedKeysStored.ts"
+import * as PlayersStored from "../server/players/PlayersStored.ts"
+import * as SignIns from "../server/players/SignIns.ts"
+import * as ReplayDatabaseSqlite from "../server/replays/ReplayDatabaseSqlite.ts"
+import * as RunnerEngine from "../server/RunnerEngine.ts"
+import * as SharedLayers from "../server/SharedLayers.ts"
+import * as Monitoring from "../server/status/Monitoring.ts"
+import { statesIn } from "../server/storage/JournalStates.ts"
+import * as OtherGames from "../server/storage/OtherGames.ts"
+import type * as ClusterStoragePostgres from "../server/storage/postgres/ClusterStoragePostgres.ts"
+import * as EmbeddedStorage from "./directory/EmbeddedStorage.ts"
 import type * as LanNode from "./LanNode.ts"
-import { limitsOf } from "./NodeLimits.ts"
-import * as RuleTimeouts from "./RuleTimeouts.ts"
 import { StartError } from "./StartChecks.ts"
 
 interface Options
@@ -141,7 +141,7 @@ const selfOf = (options: Options & Pick<RunnerOptions, "undoVersion">, identity:
     PageServerHttp.layer({ ...options, port: options.httpPort })
   )
 
-const postgres = Effect.promise(() => import("./PostgresParts.ts"))
+const postgres = Effect.promise(() => import("../server/storage/PostgresParts.ts"))
 
 type Storage = ReturnType<typeof ClusterStoragePostgres.layer | typeof EmbeddedStorage.layer>
 

@@ -1,6 +1,7 @@
 /** A complete LAN node, as started by `hostless play`, for programs that run their own game. */
 import { type Config, Effect, Layer } from "effect"
 import { join } from "node:path"
+import { usualKeep } from "../../core/storage/Keep.ts"
 import { tabSettings } from "../../core/tab/Settings.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { PerAddress } from "../../services/clients/AddressLimits.ts"
@@ -23,12 +24,8 @@ import * as AsideRetention from "../consensus/group/AsideRetention.ts"
 import * as MajorityMark from "../consensus/group/MajorityMark.ts"
 import * as RaftGroupStorageKept from "../consensus/group/RaftGroupStorageKept.ts"
 import * as RaftGroupStorageMemory from "../consensus/group/RaftGroupStorageMemory.ts"
-import * as Engine from "../engine/Engine.ts"
-import * as EngineCommitted from "../engine/EngineCommitted.ts"
-import * as Shutdown from "../engine/Shutdown.ts"
-import * as TraceKept from "../engine/TraceKept.ts"
-import * as PlayersStored from "../host/players/PlayersStored.ts"
-import * as SleepDiskFiles from "../host/sleeping/SleepDiskFiles.ts"
+import { limitsOf } from "../hosting/process/NodeLimits.ts"
+import * as RuleTimeouts from "../hosting/process/RuleTimeouts.ts"
 import * as PageServerHttp from "../http/page/PageServerHttp.ts"
 import * as PageStoreFile from "../http/page/PageStoreFile.ts"
 import * as WebGatewayHttp from "../http/page/WebGatewayHttp.ts"
@@ -37,14 +34,17 @@ import * as MembersFile from "../network/identity/MembersFile.ts"
 import * as NodeIdentityFresh from "../network/identity/NodeIdentityFresh.ts"
 import * as NodeIdentityKept from "../network/identity/NodeIdentityKept.ts"
 import { expandHome } from "../network/identity/UserPath.ts"
-import * as JournalFiles from "../storage/journal/JournalFiles.ts"
-import type * as JournalOver from "../storage/journal/JournalOver.ts"
-import { usualKeep } from "../storage/journal/Keep.ts"
-import { limitsOf } from "./NodeLimits.ts"
-import * as NodeTransport from "./NodeTransport.ts"
-import * as PairFile from "./PairFile.ts"
+import * as Engine from "../peer/engine/Engine.ts"
+import * as EngineCommitted from "../peer/engine/EngineCommitted.ts"
+import * as Shutdown from "../peer/engine/Shutdown.ts"
+import * as TraceKept from "../peer/engine/TraceKept.ts"
+import * as JournalFiles from "../peer/journal/JournalFiles.ts"
+import type * as JournalOver from "../peer/journal/JournalOver.ts"
+import * as NodeTransport from "../peer/NodeTransport.ts"
+import * as PairFile from "../peer/PairFile.ts"
+import * as SleepDiskFiles from "../peer/sleeping/SleepDiskFiles.ts"
+import * as PlayersStored from "../server/players/PlayersStored.ts"
 import * as Rehearsal from "./Rehearsal.ts"
-import * as RuleTimeouts from "./RuleTimeouts.ts"
 import { StartError } from "./StartChecks.ts"
 
 export interface Options extends NodeTransport.Options, Pick<ClusterSettings, "guest" | "invitation" | "undoVersion"> {
@@ -214,7 +214,7 @@ const setAsideOf = ({ dataDir, game }: Options): Layer.Layer<never> =>
   dataDir === undefined ? Layer.empty : Layer.succeed(
     LogsSetAside,
     Effect.flatMap(
-      Effect.promise(() => import("../host/committed/StoredRooms.ts")),
+      Effect.promise(() => import("../peer/committed/StoredRooms.ts")),
       ({ setAside }) => setAside(join(expandHome(dataDir), "raft"), game)
     )
   )

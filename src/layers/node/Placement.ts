@@ -2,15 +2,15 @@
 import { Array as Arr, Effect, Option } from "effect"
 import { usualPorts } from "../../protocol/Ports.ts"
 import type { Place } from "../../services/Discovery.ts"
-import { localOf } from "../cluster/RunnerPlaces.ts"
 import * as StaticPlaces from "../network/discovery/StaticPlaces.ts"
 import * as LinkListener from "../network/links/LinkListener.ts"
 import * as Networks from "../network/sockets/Networks.ts"
+import { localOf } from "../server/placement/RunnerPlaces.ts"
+import type { Storage } from "../server/storage/StorageAddress.ts"
 import type { RunnerOptions } from "./ClusterNode.ts"
-import * as EmbeddedStorage from "./EmbeddedStorage.ts"
+import * as EmbeddedStorage from "./directory/EmbeddedStorage.ts"
 import * as OwnAddress from "./OwnAddress.ts"
 import { StartError } from "./StartChecks.ts"
-import type { Storage } from "./StorageAddress.ts"
 
 interface Given {
   readonly dataDir: Option.Option<string>

@@ -9,7 +9,7 @@ import { GameServer } from "../../services/GameServer.ts"
 import { Replica } from "../../services/host/Replica.ts"
 import { ClusterConfig } from "../../services/node/ClusterConfig.ts"
 import * as Moderating from "../clients/Moderating.ts"
-import { Supervision } from "../host/faults/Supervision.ts"
+import { Supervision } from "../hosting/faults/Supervision.ts"
 import { type Result, RoomOrders } from "./RoomOrders.ts"
 
 /** The recordings of a replica's rooms. Any tab of the party may have them, because each gets the rooms' whole state. */

@@ -2,7 +2,7 @@
 import { Clock, Effect } from "effect"
 import { joined } from "../../protocol/Bytes.ts"
 import { JournalError } from "../../services/storage/Journal.ts"
-import type { Disk, FileInfo } from "../storage/journal/Disk.ts"
+import type { Disk, FileInfo } from "../peer/journal/Disk.ts"
 import { numbered, put, removeAll, type Store } from "./Store.ts"
 
 interface Piece {

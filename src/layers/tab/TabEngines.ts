@@ -2,8 +2,8 @@
 import { Layer } from "effect"
 import type { AnyGame } from "../../games/Game.ts"
 import type { RaftStorageError } from "../../services/consensus/RaftStorage.ts"
-import * as EngineBully from "../engine/EngineBully.ts"
-import * as EngineRaftLog from "../engine/EngineRaftLog.ts"
+import * as EngineBully from "../peer/engine/EngineBully.ts"
+import * as EngineRaftLog from "../peer/engine/EngineRaftLog.ts"
 import type { Store } from "./Store.ts"
 import * as StoredGroup from "./StoredGroup.ts"
 

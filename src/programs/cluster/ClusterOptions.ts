@@ -2,7 +2,7 @@
 import { Options } from "@effect/cli"
 import { Config, Effect } from "effect"
 import * as StaticPlaces from "../../layers/network/discovery/StaticPlaces.ts"
-import * as StorageAddress from "../../layers/node/StorageAddress.ts"
+import * as StorageAddress from "../../layers/server/storage/StorageAddress.ts"
 import { type SignIn, signIns } from "../../protocol/Stores.ts"
 import * as OptionChecks from "../cli/OptionChecks.ts"
 import { StartError } from "../node/NodeProgram.ts"

@@ -2,9 +2,9 @@
 import { Args, Command, Options } from "@effect/cli"
 import { Console, Effect, Option } from "effect"
 import { expandHome } from "../../layers/network/identity/UserPath.ts"
-import * as EmbeddedStorage from "../../layers/node/EmbeddedStorage.ts"
+import * as EmbeddedStorage from "../../layers/node/directory/EmbeddedStorage.ts"
 import { StartError } from "../../layers/node/StartChecks.ts"
-import { fill } from "../../layers/storage/postgres/ClusterStoragePostgres.ts"
+import { fill } from "../../layers/server/storage/postgres/ClusterStoragePostgres.ts"
 import * as ExitCode from "../cli/ExitCode.ts"
 import * as OptionChecks from "../cli/OptionChecks.ts"
 import { gameOf } from "../look/replay/Files.ts"
@@ -39,9 +39,7 @@ const convert = Effect.fnUntraced(function*(given: Command.Command.ParseConfig<t
     })
   }
   const game = yield* gameOf(given.game)
-  const { convertMajority, fillFile } = yield* Effect.promise(() =>
-    import("../../layers/node/conversion/Conversion.ts")
-  )
+  const { convertMajority, fillFile } = yield* Effect.promise(() => import("../../upgrade/runners/Conversion.ts"))
   const file = dataDir && EmbeddedStorage.fileIn(dataDir, game.name, cluster)
   const { newest, paths } = yield* convertMajority(
     given.sources.map(expandHome),

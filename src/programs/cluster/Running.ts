@@ -1,9 +1,9 @@
 /** Runs runners and gateways. Imported lazily, because a LAN node does not need the cluster engine. */
 import { Console, Effect, Layer } from "effect"
+import * as ProcessMetrics from "../../layers/hosting/process/ProcessMetrics.ts"
 import * as StaticPlaces from "../../layers/network/discovery/StaticPlaces.ts"
 import { withPort } from "../../layers/network/sockets/Networks.ts"
 import * as ClusterNode from "../../layers/node/ClusterNode.ts"
-import * as ProcessMetrics from "../../layers/node/ProcessMetrics.ts"
 import * as ShardedServer from "../../layers/node/ShardedServer.ts"
 import { PageServer } from "../../services/http/PageServer.ts"
 import { NodeIdentity } from "../../services/network/NodeIdentity.ts"

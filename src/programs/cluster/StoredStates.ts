@@ -4,13 +4,13 @@ import { existsSync } from "node:fs"
 import { rulesOf } from "../../core/host/RulesId.ts"
 import type { RoomState } from "../../core/room/Room.ts"
 import type { AnyGame } from "../../games/Game.ts"
-import { groupOf, versionOf } from "../../layers/cluster/Ring.ts"
-import * as Namesakes from "../../layers/cluster/runner/Namesakes.ts"
-import { isReserved } from "../../layers/cluster/runner/RoomJournal.ts"
-import * as EmbeddedStorage from "../../layers/node/EmbeddedStorage.ts"
-import * as PostgresReader from "../../layers/storage/postgres/PostgresReader.ts"
-import * as ClusterStorageSqlite from "../../layers/storage/sqlite/ClusterStorageSqlite.ts"
-import { copyOf } from "../../layers/storage/sqlite/SqliteCopy.ts"
+import * as EmbeddedStorage from "../../layers/node/directory/EmbeddedStorage.ts"
+import * as Namesakes from "../../layers/server/deploys/Namesakes.ts"
+import { groupOf, versionOf } from "../../layers/server/placement/Ring.ts"
+import { isReserved } from "../../layers/server/rooms/RoomJournal.ts"
+import * as ClusterStorageSqlite from "../../layers/server/storage/embedded/ClusterStorageSqlite.ts"
+import * as PostgresReader from "../../layers/server/storage/postgres/PostgresReader.ts"
+import { copyOf } from "../../layers/sqlite/SqliteCopy.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { JournalRow } from "../../protocol/Registry.ts"
 import type { ClusterStorageError } from "../../services/cluster/ClusterStorage.ts"
@@ -55,7 +55,7 @@ export const inDirectory = (
   Effect.gen(function*() {
     const file = EmbeddedStorage.fileIn(dataDir, game.name, cluster)
     if (existsSync(file)) return statesOf(game, yield* ClusterStorageSqlite.journals({ file: yield* copyOf(file) }))
-    const { peek } = yield* Effect.promise(() => import("../../layers/node/conversion/Conversion.ts"))
+    const { peek } = yield* Effect.promise(() => import("../../upgrade/runners/Conversion.ts"))
     const contents = yield* peek(dataDir, { game: game.name, cluster })
     return contents && statesOf(game, contents.rooms.map(({ group, rows }) => [group, rows]))
   }).pipe(Effect.scoped)

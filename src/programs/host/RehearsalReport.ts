@@ -4,7 +4,7 @@ import type { RoomState } from "../../core/room/Room.ts"
 import * as Change from "../../games/Change.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { load } from "../../games/Load.ts"
-import { freshSecret } from "../../layers/host/ticking/Seeds.ts"
+import { freshSecret } from "../../layers/hosting/Seeds.ts"
 import { readable } from "../../protocol/Ids.ts"
 
 export interface Result {

@@ -5,15 +5,15 @@ import { existsSync } from "node:fs"
 import { join } from "node:path"
 import { markOf, outranksIn } from "../../core/storage/sleep/Marks.ts"
 import type { AnyGame } from "../../games/Game.ts"
-import { scan } from "../../layers/host/sleeping/Scanning.ts"
-import * as SleeperFile from "../../layers/host/sleeping/SleeperFile.ts"
+import * as RuleTimeouts from "../../layers/hosting/process/RuleTimeouts.ts"
 import * as RoomFile from "../../layers/http/rooms/RoomFile.ts"
 import { expandHome } from "../../layers/network/identity/UserPath.ts"
-import * as RuleTimeouts from "../../layers/node/RuleTimeouts.ts"
-import type { Disk, FileInfo } from "../../layers/storage/journal/Disk.ts"
-import * as JournalFiles from "../../layers/storage/journal/JournalFiles.ts"
-import * as Owner from "../../layers/storage/journal/Owner.ts"
-import * as Recovery from "../../layers/storage/journal/Recovery.ts"
+import type { Disk, FileInfo } from "../../layers/peer/journal/Disk.ts"
+import * as JournalFiles from "../../layers/peer/journal/JournalFiles.ts"
+import * as Owner from "../../layers/peer/journal/Owner.ts"
+import * as Recovery from "../../layers/peer/journal/Recovery.ts"
+import { scan } from "../../layers/peer/sleeping/Scanning.ts"
+import * as SleeperFile from "../../layers/peer/sleeping/SleeperFile.ts"
 import { type ByStore, type StoreName, storeNames } from "../../protocol/Stores.ts"
 import { DetailedError } from "../../services/node/DetailedError.ts"
 import { JournalError } from "../../services/storage/Journal.ts"
@@ -133,7 +133,7 @@ const ofTicking = Effect.fnUntraced(function*(directory: string, game: AnyGame, 
 }, Effect.scoped)
 
 const ofCommitted = Effect.fnUntraced(function*(directory: string, game: AnyGame, judge: Judge) {
-  const { read } = yield* Effect.promise(() => import("../../layers/host/committed/StoredRooms.ts"))
+  const { read } = yield* Effect.promise(() => import("../../layers/peer/committed/StoredRooms.ts"))
   const { rooms = [], unreadable = [] } = (yield* read(join(directory, "raft"), game)) ?? {}
   return [
     ...rooms.filter(({ ended }) => !ended).map(judge),

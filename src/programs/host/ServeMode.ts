@@ -2,7 +2,7 @@
 import { Option } from "effect"
 import { isLoopback } from "../../layers/network/sockets/Networks.ts"
 import { isRemoteOrigin } from "../../layers/network/sockets/RequestChecks.ts"
-import * as StorageAddress from "../../layers/node/StorageAddress.ts"
+import * as StorageAddress from "../../layers/server/storage/StorageAddress.ts"
 import { quoted } from "../play/List.ts"
 import type { Chosen } from "../rules/OwnGame.ts"
 import type { Asked } from "./ServeOptions.ts"

@@ -1,8 +1,8 @@
 /** Where a peer writes its desync reports: in the data directory if there is one, otherwise in the state directory. */
 import { Effect, Layer, Option } from "effect"
 import { join } from "node:path"
-import { stateDirectory } from "../../layers/node/StateDirectory.ts"
-import * as DesyncReportsFiles from "../../layers/storage/journal/DesyncReportsFiles.ts"
+import { stateDirectory } from "../../layers/node/directory/StateDirectory.ts"
+import * as DesyncReportsFiles from "../../layers/peer/journal/DesyncReportsFiles.ts"
 
 export const layer = (dataDir: Option.Option<string>) =>
   Layer.unwrapEffect(

@@ -2,7 +2,7 @@
 import { Record } from "effect"
 import { AsyncLocalStorage } from "node:async_hooks"
 import { setBounded } from "../../core/data/BoundedMap.ts"
-import type { Hook } from "../../layers/host/backend/HookErrors.ts"
+import type { Hook } from "../../layers/hosting/backend/HookErrors.ts"
 import { invoke, methodsOver } from "../../services/backend/CallArguments.ts"
 import { playersOver } from "../../services/backend/PlayersClient.ts"
 import type { RoomsClient } from "../../services/backend/RoomsClient.ts"

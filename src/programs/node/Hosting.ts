@@ -5,9 +5,9 @@ import { join } from "node:path"
 import * as PageArchiveFiles from "../../layers/http/assets/PageArchiveFiles.ts"
 import * as Proxies from "../../layers/http/Proxies.ts"
 import { expandHome } from "../../layers/network/identity/UserPath.ts"
+import { stateDirectory } from "../../layers/node/directory/StateDirectory.ts"
 import type * as LanNode from "../../layers/node/LanNode.ts"
-import { stateDirectory } from "../../layers/node/StateDirectory.ts"
-import type { Storage } from "../../layers/node/StorageAddress.ts"
+import type { Storage } from "../../layers/server/storage/StorageAddress.ts"
 import type { ClusterStorageError } from "../../services/cluster/ClusterStorage.ts"
 import * as Launchers from "../cli/Launchers.ts"
 import * as OptionChecks from "../cli/OptionChecks.ts"
@@ -67,7 +67,9 @@ export const archiveOf = Effect.fnUntraced(
     if (!isProxied(options) && (storage === undefined || options.app === undefined)) return Layer.empty
     const cluster = `${options.game.name}/${options.cluster}`
     if (storage !== undefined && "url" in storage) {
-      const { layer } = yield* Effect.promise(() => import("../../layers/storage/postgres/PageArchivePostgres.ts"))
+      const { layer } = yield* Effect.promise(() =>
+        import("../../layers/server/storage/postgres/PageArchivePostgres.ts")
+      )
       return layer(storage.url, cluster)
     }
     const parent = options.dataDir === undefined ? yield* stateDirectory : expandHome(options.dataDir)

@@ -1,6 +1,6 @@
 /** Options for a node's journal. */
 import { Options } from "@effect/cli"
-import { type Keep, usualKeep } from "../../layers/storage/journal/Keep.ts"
+import { type Keep, usualKeep } from "../../core/storage/Keep.ts"
 import * as OptionChecks from "../cli/OptionChecks.ts"
 
 const bytesOf: Readonly<Record<string, number>> = { kb: 1e3, mb: 1e6, gb: 1e9 }

@@ -3,7 +3,7 @@ import { Effect } from "effect"
 import { createHash, randomBytes } from "node:crypto"
 import { mkdir } from "node:fs/promises"
 import * as WholeFile from "../../layers/network/identity/WholeFile.ts"
-import { stateDirectory } from "../../layers/node/StateDirectory.ts"
+import { stateDirectory } from "../../layers/node/directory/StateDirectory.ts"
 import type { SeatToken, TokenHash } from "../../protocol/Ids.ts"
 
 const fileName = "moderator"

@@ -6,7 +6,7 @@ import { Effect, type Scope } from "effect"
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import * as Networks from "../../layers/network/sockets/Networks.ts"
-import { stateDirectory } from "../../layers/node/StateDirectory.ts"
+import { stateDirectory } from "../../layers/node/directory/StateDirectory.ts"
 import { NearbyPages } from "../../services/http/NearbyPages.ts"
 
 const directory = Effect.map(stateDirectory, (state) => join(state, "nodes"))

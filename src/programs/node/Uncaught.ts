@@ -2,7 +2,7 @@
 import { Console, Effect, FiberSet, type Scope } from "effect"
 import { inspect } from "node:util"
 import { describe } from "../../core/data/text/Thrown.ts"
-import * as HookErrors from "../../layers/host/backend/HookErrors.ts"
+import * as HookErrors from "../../layers/hosting/backend/HookErrors.ts"
 import { isFromRules } from "../rules/RuleFiles.ts"
 import * as HookOrigins from "./HookOrigins.ts"
 

@@ -9,4 +9,4 @@
  * const { rows } = await database.query("SELECT 1 AS one")
  * ```
  */
-export { createPool, type PoolOptions } from "../../layers/storage/postgres/AppPool.ts"
+export { createPool, type PoolOptions } from "../../layers/server/storage/postgres/AppPool.ts"

@@ -1,4 +1,4 @@
-/** The hooks of a server file. They use promises; `layers/host/backend/ServerFile` turns them into services. */
+/** The hooks of a server file. They use promises; `layers/hosting/backend/ServerFile` turns them into services. */
 import type { Refusal } from "../../core/data/Refusal.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { AuthRequest, SignedIn } from "../clients/Accounts.ts"

@@ -1,6 +1,6 @@
 /** The settings of a simulation. */
 import type { AnyGame } from "../../games/Game.ts"
-import type { ElectionBy } from "../../layers/engine/Engine.ts"
+import type { ElectionBy } from "../../layers/peer/engine/Engine.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import { type FaultKind, faultKinds } from "./faults/Fault.ts"
 import type { Script } from "./faults/Script.ts"

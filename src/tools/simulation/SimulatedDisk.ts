@@ -4,8 +4,8 @@
  */
 import { Duration, Effect, Layer } from "effect"
 import * as RaftGroupStorageMemory from "../../layers/consensus/group/RaftGroupStorageMemory.ts"
-import { wholeName } from "../../layers/storage/journal/Disk.ts"
-import * as JournalMemory from "../../layers/storage/journal/JournalMemory.ts"
+import { wholeName } from "../../layers/peer/journal/Disk.ts"
+import * as JournalMemory from "../../layers/peer/journal/JournalMemory.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { Reign } from "../../protocol/Reign.ts"
 import type { RaftGroupStorage } from "../../services/consensus/RaftGroupStorage.ts"

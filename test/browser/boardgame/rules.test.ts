@@ -3,7 +3,7 @@ import { afterEach, assert, beforeEach, describe, expect, it, onTestFinished, vi
 import { type BoardgameOptions, fromBoardgameIO } from "../../../src/browser/boardgame/index.ts"
 import { attempt, Failed, install, type Interrupter, observed } from "../../../src/core/host/faults/TimeLimit.ts"
 import { withGlobals } from "../../../src/games/RuleGlobals.ts"
-import { runInVm } from "../../../src/layers/node/RuleTimeouts.ts"
+import { runInVm } from "../../../src/layers/hosting/process/RuleTimeouts.ts"
 import { encodeBody } from "../../../src/protocol/Frame.ts"
 import { testRoom } from "../../../src/tools/testkit/index.ts"
 import { type AnyGame, market, race, raid, tower } from "./games.ts"

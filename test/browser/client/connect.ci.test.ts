@@ -18,7 +18,7 @@ import { Sessions } from "../../../src/services/clients/Sessions.ts"
 import { Election } from "../../../src/services/Election.ts"
 import { Supervisor } from "../../../src/services/node/Supervisor.ts"
 import { Pong } from "../../../src/showcase/games/pong/Pong.ts"
-import { notebook } from "../../layers/host/actions/notebook.ts"
+import { notebook } from "../../layers/hosting/actions/notebook.ts"
 import { slow } from "../../setup/slow.ts"
 
 const game = notebook("tick")

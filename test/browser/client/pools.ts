@@ -9,7 +9,7 @@ import * as SessionsServed from "../../../src/layers/clients/sessions/SessionsSe
 import { Rejections } from "../../../src/services/clients/Rejections.ts"
 import { Sessions } from "../../../src/services/clients/Sessions.ts"
 import { Drain } from "../../../src/services/cluster/Drain.ts"
-import { fleet } from "../../layers/cluster/fleet.ts"
+import { fleet } from "../../layers/server/fleet.ts"
 import { WebStorage } from "../../layers/tab/evenings/Browser.ts"
 import { Thread, World } from "../../layers/tab/evenings/World.ts"
 

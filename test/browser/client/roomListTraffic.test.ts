@@ -3,7 +3,7 @@ import { sourceOf } from "../../../src/core/network/admission/Source.ts"
 import { bodyReader } from "../../../src/protocol/Reading.ts"
 import { NodeMessage } from "../../../src/protocol/Session.ts"
 import { Sessions } from "../../../src/services/clients/Sessions.ts"
-import { notebook } from "../../layers/host/actions/notebook.ts"
+import { notebook } from "../../layers/hosting/actions/notebook.ts"
 import { withGuests } from "../../matrix/guests.ts"
 
 const read = bodyReader(NodeMessage)

@@ -1,8 +1,8 @@
 /** What the public client sees when servers with journals are updated, well or badly. */
 import { assert, describe, it } from "vitest"
 import type { AnyGame } from "../../../src/games/Game.ts"
-import { post, second } from "../../layers/host/sleep/post.ts"
-import { type Servers, story } from "../../layers/host/sleep/Servers.ts"
+import { post, second } from "../../layers/peer/sleeping/post.ts"
+import { type Servers, story } from "../../layers/peer/sleeping/Servers.ts"
 import { seedsOr } from "../../setup/soak.ts"
 
 const failingIf = (fails: (moves: ReadonlyArray<number>) => boolean) =>

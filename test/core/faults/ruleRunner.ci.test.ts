@@ -7,7 +7,7 @@ import { suspendedMax } from "../../../src/core/host/sequencer/Lifecycle.ts"
 import * as Room from "../../../src/core/room/Room.ts"
 import { attemptOf } from "../../../src/core/room/Suspended.ts"
 import { type Context, type PlayerContext, withoutDraft } from "../../../src/entries/games.ts"
-import * as RuleTimeouts from "../../../src/layers/node/RuleTimeouts.ts"
+import * as RuleTimeouts from "../../../src/layers/hosting/process/RuleTimeouts.ts"
 import { fail, gameWith, Host, note, type Notes, seated } from "./supervised.ts"
 
 const day = 86_400_000

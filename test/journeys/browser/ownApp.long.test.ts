@@ -12,7 +12,7 @@ import { afterAll, assert, beforeAll, describe, it, onTestFinished } from "vites
 import WebSocket from "ws"
 import type * as Client from "../../../src/browser/client/index.ts"
 import type * as Vite from "../../../src/tools/vite/index.ts"
-import { notebook } from "../../layers/host/actions/notebook.ts"
+import { notebook } from "../../layers/hosting/actions/notebook.ts"
 import { findChromium, launch } from "./chromium.ts"
 
 const at = (path: string): string => fileURLToPath(new URL(`../../../${path}`, import.meta.url))

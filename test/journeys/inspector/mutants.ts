@@ -14,7 +14,7 @@ export const mutants: ReadonlyArray<Mutant<null>> = [
   without("the check of the host", checks, "&& !isRemoteOrigin(", "&& !!(", /a rebound name/),
   without(
     "the proof in a pass",
-    "layers/host/backend/FrameAccounts.ts",
+    "layers/hosting/backend/FrameAccounts.ts",
     "passFor(id, backendToken)",
     "pass",
     /a wrong pass/

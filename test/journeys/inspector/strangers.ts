@@ -1,6 +1,6 @@
 /** The scenario of the inspector's mutants. */
 import { Effect } from "effect"
-import { admitting, passFor } from "../../../src/layers/host/backend/FrameAccounts.ts"
+import { admitting, passFor } from "../../../src/layers/hosting/backend/FrameAccounts.ts"
 import { isLocalUser } from "../../../src/layers/network/sockets/RequestChecks.ts"
 import type { Play } from "../../mutation/Mutant.ts"
 

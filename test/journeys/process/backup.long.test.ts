@@ -1,7 +1,7 @@
 /** Backups at scale, and PostgreSQL's own dumps. */
 import { join } from "node:path"
 import { assert, test } from "vitest"
-import { uuidOf } from "../../layers/host/backend/api/ids.ts"
+import { uuidOf } from "../../layers/hosting/backend/api/ids.ts"
 import { soaked } from "../../setup/soak.ts"
 import { complete } from "./commands.ts"
 import { Run, sleep, temporaryDirectory } from "./nodes.ts"

@@ -45,7 +45,7 @@ const hostAmong = async (machines: ReadonlyArray<Machine>, hosts: (status: Statu
 export const checkpoint = { note: 0, line: "the checkpoint is stored" }
 
 const project = (): string => {
-  const source = readFileSync(new URL("../../layers/host/actions/notebook.ts", import.meta.url), "utf8")
+  const source = readFileSync(new URL("../../layers/hosting/actions/notebook.ts", import.meta.url), "utf8")
   const imported = `import { notebook } from "./notebook.mjs"`
   return projectWith({
     "notebook.mjs":

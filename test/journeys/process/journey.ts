@@ -3,7 +3,7 @@ import { pathToFileURL } from "node:url"
 import { assert, onTestFinished } from "vitest"
 import { WebSocket } from "ws"
 import { type ClientError, connect, type Room } from "../../../src/browser/client/index.ts"
-import { type notebook, type Notes, refusalOf } from "../../layers/host/actions/notebook.ts"
+import { type notebook, type Notes, refusalOf } from "../../layers/hosting/actions/notebook.ts"
 import { checkpoint, type Deployment } from "./deployments.ts"
 import { eventually, sleep } from "./nodes.ts"
 

@@ -1,8 +1,8 @@
 /** The cost of a leaderboard on a real server, with 10,000 players and with many more. */
 import { DatabaseSync } from "node:sqlite"
 import { expect, test } from "vitest"
-import { hashOf } from "../../../src/layers/storage/players/PlayerTables.ts"
-import { fileIn } from "../../../src/layers/storage/sqlite/SqliteName.ts"
+import { hashOf } from "../../../src/layers/server/players/PlayerTables.ts"
+import { fileIn } from "../../../src/layers/server/storage/embedded/SqliteName.ts"
 import type { Leaderboard } from "../../../src/protocol/Leaderboard.ts"
 import { soaked } from "../../setup/soak.ts"
 import { stop } from "./ledgerServers.ts"

@@ -1,8 +1,8 @@
 /** Who may read and write `hostless_files`, in a database with default grants. */
 import { Effect } from "effect"
 import { assert, test } from "vitest"
-import * as PageArchivePostgres from "../../../src/layers/storage/postgres/PageArchivePostgres.ts"
-import { findDefaultGrants, revocationOf } from "../../../src/layers/storage/postgres/PostgresGrants.ts"
+import * as PageArchivePostgres from "../../../src/layers/server/storage/postgres/PageArchivePostgres.ts"
+import { findDefaultGrants, revocationOf } from "../../../src/layers/server/storage/postgres/PostgresGrants.ts"
 import { PageArchive } from "../../../src/services/http/PageArchive.ts"
 import { hasPostgres, postgres, session } from "./postgres.ts"
 

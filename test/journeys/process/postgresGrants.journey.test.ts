@@ -1,8 +1,8 @@
 /** Tables that are open to other roles, as after a restore on a managed database. */
 import { Effect, Logger } from "effect"
 import { assert, test } from "vitest"
-import * as PlayerDatabasePostgres from "../../../src/layers/storage/postgres/PlayerDatabasePostgres.ts"
-import * as PostgresDatabase from "../../../src/layers/storage/postgres/PostgresDatabase.ts"
+import * as PlayerDatabasePostgres from "../../../src/layers/server/storage/postgres/PlayerDatabasePostgres.ts"
+import * as PostgresDatabase from "../../../src/layers/server/storage/postgres/PostgresDatabase.ts"
 import { hasPostgres, postgres, session } from "./postgres.ts"
 
 /** Opens the database as a starting server does. Returns the refusal, or null. */

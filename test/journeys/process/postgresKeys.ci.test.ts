@@ -2,10 +2,10 @@
 import { Effect } from "effect"
 import { assert, test } from "vitest"
 import { game, Schema } from "../../../src/entries/games.ts"
-import * as PlayerStore from "../../../src/layers/host/players/PlayerStore.ts"
-import { PlayerTables } from "../../../src/layers/storage/players/PlayerTables.ts"
+import * as PlayerStore from "../../../src/layers/server/players/PlayerStore.ts"
+import { PlayerTables } from "../../../src/layers/server/players/PlayerTables.ts"
 import { refuse } from "../../../src/server/index.ts"
-import { playersIn } from "../../layers/storage/postgresPlayers.ts"
+import { playersIn } from "../../layers/server/storage/postgresPlayers.ts"
 import { hasPostgres, postgres } from "./postgres.ts"
 
 const Bank = game({

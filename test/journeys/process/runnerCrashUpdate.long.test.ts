@@ -1,8 +1,8 @@
 /** Everything is killed during play, and the next version starts in its place. */
 import { Effect } from "effect"
 import { assert, onTestFailed, test } from "vitest"
-import { createListings } from "../../../src/layers/storage/postgres/PostgresListings.ts"
-import { createTables } from "../../../src/layers/storage/postgres/PostgresStatements.ts"
+import { createListings } from "../../../src/layers/server/storage/postgres/PostgresListings.ts"
+import { createTables } from "../../../src/layers/server/storage/postgres/PostgresStatements.ts"
 import * as StoredStates from "../../../src/programs/cluster/StoredStates.ts"
 import { eventually, sleep } from "./nodes.ts"
 import { hasPostgres, postgres, session } from "./postgres.ts"

@@ -4,7 +4,7 @@ import { join } from "node:path"
 import { pathToFileURL } from "node:url"
 import { WebSocket } from "ws"
 import { connect } from "../../../src/browser/client/index.ts"
-import { statusOf } from "../../layers/host/backend/project.ts"
+import { statusOf } from "../../layers/hosting/backend/project.ts"
 import { projectWith } from "./gameFile.ts"
 import { eventually, Lan, RealNode } from "./nodes.ts"
 

@@ -74,7 +74,7 @@ test("a built server takes a move without loading the machinery of other servers
   await eventually("the count", async () => room.view?.count === 2 || null)
 
   const sources = await stop()
-  assert.isTrue(sources.some((path) => path.endsWith("src/layers/cluster/runner/RunnerEngine.ts")))
+  assert.isTrue(sources.some((path) => path.endsWith("src/layers/server/RunnerEngine.ts")))
   const loaded = Object.entries(unused).filter(([, pattern]) => sources.some((path) => pattern.test(path)))
   assert.deepEqual(loaded.map(([name]) => name), [])
 })

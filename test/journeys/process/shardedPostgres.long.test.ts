@@ -5,7 +5,7 @@ import { assert, describe, test } from "vitest"
 import * as Crowd from "../../../src/programs/measure/bench/cluster/Crowd.ts"
 import * as Machines from "../../../src/programs/measure/bench/cluster/Machines.ts"
 import * as Rounds from "../../../src/programs/measure/bench/cluster/Rounds.ts"
-import { until } from "../../layers/cluster/fleet.ts"
+import { until } from "../../layers/server/fleet.ts"
 import { stopwatch } from "./machine.ts"
 import { hasPostgres, postgres } from "./postgres.ts"
 

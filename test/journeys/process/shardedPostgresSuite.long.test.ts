@@ -1,8 +1,8 @@
 /** The storage contract and a refused password, on a real PostgreSQL. */
 import { Effect } from "effect"
 import { assert, describe, test } from "vitest"
-import * as ClusterStoragePostgres from "../../../src/layers/storage/postgres/ClusterStoragePostgres.ts"
-import { storageSuite } from "../../layers/cluster/storageSuite.ts"
+import * as ClusterStoragePostgres from "../../../src/layers/server/storage/postgres/ClusterStoragePostgres.ts"
+import { storageSuite } from "../../layers/server/storageSuite.ts"
 import { Lan, run } from "./nodes.ts"
 import { hasPostgres, postgres } from "./postgres.ts"
 

@@ -3,7 +3,7 @@ import { syncBuiltinESMExports } from "node:module"
 import v8 from "node:v8"
 import { assert, describe, it, onTestFinished, vi } from "vitest"
 import { attempt, attemptEach, Failed, install, observed } from "../../../src/core/host/faults/TimeLimit.ts"
-import * as RuleTimeouts from "../../../src/layers/node/RuleTimeouts.ts"
+import * as RuleTimeouts from "../../../src/layers/hosting/process/RuleTimeouts.ts"
 import { fail } from "../../core/faults/supervised.ts"
 
 const spend = (ms: number): void => {

@@ -1,7 +1,7 @@
 import { Effect, Metric } from "effect"
 import { closeSync, existsSync, openSync } from "node:fs"
 import { assert, it } from "vitest"
-import * as ProcessMetrics from "../../../src/layers/node/ProcessMetrics.ts"
+import * as ProcessMetrics from "../../../src/layers/hosting/process/ProcessMetrics.ts"
 
 const valueOf = (name: string): number => {
   const pair = Effect.runSync(Metric.snapshot).find(({ metricKey }) => metricKey.name === name)

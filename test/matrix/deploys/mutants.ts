@@ -67,14 +67,14 @@ const regressions: ReadonlyArray<Mutant<Title>> = [
   {
     lacks: "resending a suspended room",
     edits: [
-      edit("layers/host/ticking/Syncing.ts", "sends.push(sendSnapshot(hosting, peer, room, \"lag\"))", "continue")
+      edit("layers/peer/ticking/Syncing.ts", "sends.push(sendSnapshot(hosting, peer, room, \"lag\"))", "continue")
     ],
     scenario: "a follower that doubts its host still gets a suspended room",
     caughtBy: /^stuck: Ada is not told/
   },
   {
     lacks: "leaving a stopped version's rooms to the oldest running one",
-    edits: [edit("layers/cluster/runner/Alarms.ts", "!versions.inherits(from)", "versions.isRunning(from)")],
+    edits: [edit("layers/server/archive/Alarms.ts", "!versions.inherits(from)", "versions.isRunning(from)")],
     scenario: "a canary leaves the rooms of a stopped version to the one in force",
     caughtBy: /^canary:/
   },
@@ -94,13 +94,13 @@ const regressions: ReadonlyArray<Mutant<Title>> = [
   },
   {
     lacks: "resuming an undo that a later runner asks for",
-    edits: [edit("layers/cluster/runner/Versions.ts", "number > latest && asking.has(peerId)", "false")],
+    edits: [edit("layers/server/deploys/Versions.ts", "number > latest && asking.has(peerId)", "false")],
     scenario: "an undo completes although a runner restarts with the undone version",
     caughtBy: /^stuck:/
   },
   {
     lacks: "adopting the successor of an ended room",
-    edits: [edit("layers/host/ticking/Syncing.ts", "wins || isSuccessor ||", "wins ||")],
+    edits: [edit("layers/peer/ticking/Syncing.ts", "wins || isSuccessor ||", "wins ||")],
     scenario: "a room continues although both sides of a cut have ended its predecessor",
     caughtBy: /^(lost|stuck): Di/
   }

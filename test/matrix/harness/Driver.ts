@@ -4,7 +4,7 @@ import type { ConnectOptions } from "../../../src/browser/client/ConnectOptions.
 import type { Endpoint, HostOptions, Room } from "../../../src/browser/client/index.ts"
 import type { AnyGame } from "../../../src/entries/games.ts"
 import type { VirtualLan } from "../../../src/layers/node/virtual/VirtualLan.ts"
-import type { MemoryDisk } from "../../../src/layers/storage/journal/JournalMemory.ts"
+import type { MemoryDisk } from "../../../src/layers/peer/journal/JournalMemory.ts"
 import type { Answers, CallName, RequestOf } from "../../../src/protocol/BackupCalls.ts"
 import type { PeerId } from "../../../src/protocol/Ids.ts"
 import type { ServerHooks } from "../../../src/server/index.ts"

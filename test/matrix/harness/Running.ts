@@ -2,7 +2,7 @@
 import type { Context } from "effect"
 import type { ClientError, Room } from "../../../src/browser/client/index.ts"
 import type { AnyGame } from "../../../src/entries/games.ts"
-import type { MemoryDisk } from "../../../src/layers/storage/journal/JournalMemory.ts"
+import type { MemoryDisk } from "../../../src/layers/peer/journal/JournalMemory.ts"
 import type { Status } from "../../../src/protocol/Status.ts"
 import type { RoomsClient } from "../../../src/services/backend/RoomsClient.ts"
 import { NodeStatus } from "../../../src/services/node/NodeStatus.ts"

@@ -2,7 +2,7 @@
 import { assert, it } from "vitest"
 import { SimulatedDisk } from "../../../src/tools/simulation/SimulatedDisk.ts"
 import { Substitutes } from "../../../src/tools/simulation/Substitutes.ts"
-import { copyOf } from "../../layers/storage/journal/disks.ts"
+import { copyOf } from "../../layers/peer/journal/disks.ts"
 import { story } from "../ways.ts"
 import { asServers, gameOf, movesIn, play } from "./stage.ts"
 

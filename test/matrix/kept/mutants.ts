@@ -26,13 +26,13 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "backing up a peer's matches of other versions",
-    edits: [edit("layers/host/port/OperatorCommands.ts", "rooms.filter(isSetAside)", "[]")],
+    edits: [edit("layers/peer/port/OperatorCommands.ts", "rooms.filter(isSetAside)", "[]")],
     scenario: { way: "servers", title: "a backup holds the matches of an earlier version" },
     caughtBy: /^saved/
   },
   {
     lacks: "backing up a storage's matches of other versions",
-    edits: [edit("layers/cluster/stores/RoomPages.ts", "purpose !== \"rehearsal\"", "false")],
+    edits: [edit("layers/server/backup/RoomPages.ts", "purpose !== \"rehearsal\"", "false")],
     scenario: { way: "runners", title: "a backup holds the matches of an earlier version" },
     caughtBy: /^saved/
   }

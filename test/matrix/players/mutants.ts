@@ -2,7 +2,7 @@
 import { edit, type Mutant } from "../../mutation/Mutant.ts"
 import type { Scenario } from "./stories.ts"
 
-const store = "layers/host/players/PlayerStore.ts"
+const store = "layers/server/players/PlayerStore.ts"
 
 export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
@@ -19,7 +19,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "following a guest who has signed in",
-    edits: [edit("layers/host/players/People.ts", "return row?.successor == null\n", "return true\n")],
+    edits: [edit("layers/server/players/People.ts", "return row?.successor == null\n", "return true\n")],
     scenario: "keeps a result while settle fails, lets it follow a sign-in, and never recreates an erased account",
     caughtBy: /^lost/
   },
@@ -61,13 +61,15 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "using a guest's ticket up",
-    edits: [edit("layers/host/players/GuestStore.ts", "people.absorb(guest, own, spend)", "people.absorb(guest, own)")],
+    edits: [
+      edit("layers/server/players/GuestStore.ts", "people.absorb(guest, own, spend)", "people.absorb(guest, own)")
+    ],
     scenario: "moves a guest by a link that works once and only when confirmed, and keeps the browser's own guest",
     caughtBy: /^twice/
   },
   {
     lacks: "marking the scores that other rules write",
-    edits: [edit("layers/storage/players/PlayerNotes.ts", "${condition} AND ${isOther}", "false")],
+    edits: [edit("layers/server/players/PlayerNotes.ts", "${condition} AND ${isOther}", "false")],
     scenario: "ranks again after a deploy, and leaves the board to the new version while the old one still runs",
     caughtBy: /^written by the old version/
   }

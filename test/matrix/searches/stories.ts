@@ -1,7 +1,7 @@
 /** Stories about players who wait for a quick match. */
 import assert from "node:assert/strict"
 import type { Room } from "../../../src/browser/client/index.ts"
-import { market, shopWith } from "../../layers/host/backend/shop.ts"
+import { market, shopWith } from "../../layers/hosting/backend/shop.ts"
 import type { World } from "../../layers/tab/evenings/World.ts"
 import type { Play } from "../../mutation/Mutant.ts"
 import type { JoinOptions } from "../harness/Driver.ts"

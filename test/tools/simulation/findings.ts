@@ -316,7 +316,7 @@ export const findings: ReadonlyArray<Finding> = [
     what: "a host that had shown more of another log never showed the end of the room it took over",
     tests: [
       [
-        "layers/host/ticking/ordering.test.ts",
+        "layers/peer/ticking/ordering.test.ts",
         "a host shows the end of an adopted log, although it has shown more of the log that this one replaced"
       ]
     ],
@@ -361,7 +361,7 @@ export const findings: ReadonlyArray<Finding> = [
     what: "inputs buffered for an ended room were applied in the next room of that name",
     tests: [
       [
-        "layers/host/ticking/ordering.test.ts",
+        "layers/peer/ticking/ordering.test.ts",
         "a new room does not inherit the inputs that were buffered for an earlier room of its name"
       ]
     ],

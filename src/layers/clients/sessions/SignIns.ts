@@ -11,9 +11,9 @@ import { type AccountsService, AuthError } from "../../../services/clients/Accou
 import { Guests, Players, type PlayersService } from "../../../services/clients/Players.ts"
 import { paced } from "../../../services/node/Activity.ts"
 import { every, supervised } from "../../../services/node/Supervisor.ts"
-import * as HookErrors from "../../host/backend/HookErrors.ts"
-import * as Identification from "../../host/players/Identification.ts"
-import { Obstacle } from "../../host/players/Identification.ts"
+import * as HookErrors from "../../hosting/backend/HookErrors.ts"
+import * as Identification from "../../hosting/backend/Identification.ts"
+import { Obstacle } from "../../hosting/backend/Identification.ts"
 import { type ClientSession, encode, idsOf } from "./ClientSession.ts"
 import type { GateContext } from "./Gate.ts"
 

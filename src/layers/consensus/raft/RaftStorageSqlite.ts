@@ -14,8 +14,8 @@ import { DiskHealth } from "../../../services/storage/DiskHealth.ts"
 import * as DirectoryLock from "../../network/identity/DirectoryLock.ts"
 import * as OwnDirectory from "../../network/identity/OwnDirectory.ts"
 import { expandHome } from "../../network/identity/UserPath.ts"
-import type { Operations, Outcome } from "../../storage/raft/RaftOperations.ts"
-import * as SqliteWorker from "../../storage/sqlite/SqliteWorker.ts"
+import * as SqliteWorker from "../../sqlite/SqliteWorker.ts"
+import type { Operations, Outcome } from "../storage/RaftOperations.ts"
 
 export interface Options {
   /** A directory for this storage alone, created if missing. Only one process can use it at a time. */

@@ -4,7 +4,7 @@ import { basename } from "node:path"
 import { constants, gunzipSync } from "node:zlib"
 import { decoderFor } from "../../../core/data/text/TextFile.ts"
 import { serverMark } from "../../../protocol/ServerMark.ts"
-import * as LockedFiles from "../../storage/sqlite/LockedFiles.ts"
+import * as LockedFiles from "../../sqlite/LockedFiles.ts"
 
 /** How much of a file the tests need. */
 const startBytes = 4_096

@@ -5,7 +5,7 @@
 import * as Fs from "node:fs"
 import { realpath, stat } from "node:fs/promises"
 import { isAbsolute, join, normalize, relative, sep } from "node:path"
-import * as LockedFiles from "../../storage/sqlite/LockedFiles.ts"
+import * as LockedFiles from "../../sqlite/LockedFiles.ts"
 import * as PrivateFiles from "./PrivateFiles.ts"
 
 export interface File {

@@ -7,7 +7,7 @@ import { phaseOf } from "../../../core/room/Phase.ts"
 import type { Draft, RoomState } from "../../../core/room/Room.ts"
 import type { PeerId, RoomId } from "../../../protocol/Ids.ts"
 import { RoomsError } from "../../../services/clients/RoomsError.ts"
-import type { DevContext, Engine } from "../../host/ticking/DevHooks.ts"
+import type { DevContext, Engine } from "../../hosting/DevHooks.ts"
 import type { Call } from "../rooms/Queries.ts"
 import { failureOf, type Quietly } from "./Replaying.ts"
 

@@ -15,7 +15,7 @@ import { idOfRoom } from "../../../protocol/Unlisted.ts"
 import type { FoundRoom } from "../../../services/clients/RoomPort.ts"
 import type { RoomsError } from "../../../services/clients/RoomsError.ts"
 import { upgradeRoom } from "../../../upgrade/Room.ts"
-import { freshSecret } from "../../host/ticking/Seeds.ts"
+import { freshSecret } from "../../hosting/Seeds.ts"
 import { invalid } from "./Requests.ts"
 
 /** Raise it with every change that an older release would misread. */

@@ -6,7 +6,7 @@
 import { justBegunMs } from "../../../core/replication/ColdStart.ts"
 import * as Nonces from "../../../core/room/Nonces.ts"
 import * as Room from "../../../core/room/Room.ts"
-import { droppedMessage, undoneMessage } from "../../../layers/host/ticking/UndonePlay.ts"
+import { droppedMessage, undoneMessage } from "../../../layers/hosting/UndonePlay.ts"
 import type { Notice } from "../../../services/clients/GameClient.ts"
 import type { SimulatedDisk } from "../SimulatedDisk.ts"
 import type { SimulatedNode } from "../SimulatedNode.ts"

@@ -1,5 +1,5 @@
 /** The oracles' global view of a run, which no node has. */
-import type { ElectionBy } from "../../../layers/engine/Engine.ts"
+import type { ElectionBy } from "../../../layers/peer/engine/Engine.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
 import { equals, type Reign } from "../../../protocol/Reign.ts"
 import type { Cables } from "../Cables.ts"

@@ -3,7 +3,7 @@ import { Play } from "../../../../src/browser/client/Play.ts"
 import * as ActionQueue from "../../../../src/core/client/session/ActionQueue.ts"
 import * as Room from "../../../../src/core/room/Room.ts"
 import type { Epoch, RoomId, SeatId } from "../../../../src/protocol/Ids.ts"
-import { after, opened } from "../../host/events/hosting.ts"
+import { after, opened } from "../../hosting/events/hosting.ts"
 import { Skaters, skatersWith, speed, step, track } from "./skaters.ts"
 
 const tickMs = 1_000 / 60

@@ -1,6 +1,6 @@
 import { assert, it } from "vitest"
 import { FastCheck } from "../../../setup/chance.ts"
-import { ticks } from "../../host/events/hosting.ts"
+import { ticks } from "../../hosting/events/hosting.ts"
 import { dustWith } from "./dust.ts"
 import { acting, stories, streamOf } from "./streams.ts"
 

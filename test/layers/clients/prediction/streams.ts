@@ -12,7 +12,7 @@ import { type AnyGame, withoutDraft } from "../../../../src/entries/games.ts"
 import { RoomView } from "../../../../src/protocol/View.ts"
 import { readFromNode } from "../../../../src/protocol/ViewBits.ts"
 import type { Play } from "../../../mutation/Mutant.ts"
-import { after, opened, seating, ticks } from "../../host/events/hosting.ts"
+import { after, opened, seating, ticks } from "../../hosting/events/hosting.ts"
 import { Dust, dustWith, type Dusty, say, saying, State, step as stepDust, stir } from "./dust.ts"
 
 const isView = Schema.is(RoomView)

@@ -6,7 +6,7 @@ import { compile } from "../../../../src/core/data/codec/Codec.ts"
 import { ownState } from "../../../../src/core/room/context/OwnState.ts"
 import * as Room from "../../../../src/core/room/Room.ts"
 import { Wire } from "../../../../src/entries/games.ts"
-import { after, opened, ticks } from "../../host/events/hosting.ts"
+import { after, opened, ticks } from "../../hosting/events/hosting.ts"
 import { Skaters, skatersWith, type State, view } from "./skaters.ts"
 
 describe("game", () => {

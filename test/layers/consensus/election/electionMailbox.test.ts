@@ -2,7 +2,7 @@
 import { assert, it } from "@effect/vitest"
 import { Effect, Mailbox } from "effect"
 import { takeEach } from "../../../../src/layers/consensus/election/ElectionMailbox.ts"
-import { Hosting } from "../../../../src/layers/host/ticking/Hosting.ts"
+import { Hosting } from "../../../../src/layers/peer/ticking/Hosting.ts"
 import type { ElectionService } from "../../../../src/services/Election.ts"
 
 it.scoped("a host is not sure of its role while the election is still handling a stall", () =>

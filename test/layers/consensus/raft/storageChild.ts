@@ -5,7 +5,7 @@
 import { appendFileSync, writeSync } from "node:fs"
 import { join } from "node:path"
 import { serialize } from "node:v8"
-import { open, type Outcome } from "../../../../src/layers/storage/raft/RaftOperations.ts"
+import { open, type Outcome } from "../../../../src/layers/consensus/storage/RaftOperations.ts"
 import { someHistory } from "./storageModel.ts"
 
 const [directory, groups] = process.argv.slice(2)

@@ -3,7 +3,7 @@ import { join } from "node:path"
 import { DatabaseSync } from "node:sqlite"
 import { assert, it } from "vitest"
 import { initial } from "../../../../src/core/raft/Configuration.ts"
-import { StorageDatabase } from "../../../../src/layers/storage/raft/StorageDatabase.ts"
+import { StorageDatabase } from "../../../../src/layers/consensus/storage/StorageDatabase.ts"
 import { inDirectory } from "./inDirectory.ts"
 
 const secret = "ada@example.com"

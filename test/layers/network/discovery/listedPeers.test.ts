@@ -1,17 +1,17 @@
 /** Links report which node answers at each address that the user gave. */
 import { Context, Effect, Exit, Layer, Scope } from "effect"
 import { test } from "vitest"
-import * as SharedLayers from "../../../../src/layers/cluster/SharedLayers.ts"
 import * as DiscoveryStatic from "../../../../src/layers/network/discovery/DiscoveryStatic.ts"
 import * as BeatChannelNone from "../../../../src/layers/network/health/BeatChannelNone.ts"
 import * as NodeIdentityFixed from "../../../../src/layers/network/identity/NodeIdentityFixed.ts"
 import * as PeerLinksTcp from "../../../../src/layers/network/links/PeerLinksTcp.ts"
 import * as PeerLinksUdp from "../../../../src/layers/network/links/PeerLinksUdp.ts"
 import { peerIdOf } from "../../../../src/layers/node/virtual/VirtualNode.ts"
+import * as SharedLayers from "../../../../src/layers/server/SharedLayers.ts"
 import { ClusterConfig } from "../../../../src/services/node/ClusterConfig.ts"
 import { PeerLinks } from "../../../../src/services/PeerLinks.ts"
 import { Lan } from "../../../journeys/process/nodes.ts"
-import { game, until } from "../../cluster/fleet.ts"
+import { game, until } from "../../server/fleet.ts"
 
 const port = 23_947
 

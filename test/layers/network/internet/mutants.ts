@@ -73,7 +73,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "the last survivor's memory of its silent host",
-    edits: [edit("layers/host/ticking/GameServerSequencing.ts", "isAlone ? lastHost :", "isAlone ? self :")],
+    edits: [edit("layers/peer/ticking/GameServerSequencing.ts", "isAlone ? lastHost :", "isAlone ? self :")],
     scenario: "plays alone at once if the peers died one after the other",
     caughtBy: /^stands:/
   },
@@ -85,7 +85,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "the precedence of preemption over placement",
-    edits: [edit("layers/engine/HostPlacement.ts", "(yield* ClusterConfig).preempt &&", "false &&")],
+    edits: [edit("layers/peer/engine/HostPlacement.ts", "(yield* ClusterConfig).preempt &&", "false &&")],
     scenario: "keeps the host that preemption chose",
     caughtBy: /^hosts:/
   },

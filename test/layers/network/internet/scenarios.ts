@@ -1,6 +1,6 @@
 /** Clusters on long paths. Each scenario returns its first finding, or null. */
 import { Effect, Layer, type Scope } from "effect"
-import * as HostPlacement from "../../../../src/layers/engine/HostPlacement.ts"
+import * as HostPlacement from "../../../../src/layers/peer/engine/HostPlacement.ts"
 import type { TabState } from "../../../../src/protocol/Heartbeat.ts"
 import type { ClusterSettings } from "../../../../src/services/node/ClusterConfig.ts"
 import { TabPresence } from "../../../../src/services/tab/TabPresence.ts"

@@ -56,7 +56,11 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "the pause between lookups",
     "strangers cause at most one read of the database a second, and keep no server out",
     "strangers kept the database busy",
-    edit("layers/cluster/TrustedKeysStored.ts", "hasChanged ? pauseMs.changed : pauseMs.unchanged", "pauseMs.changed")
+    edit(
+      "layers/server/placement/TrustedKeysStored.ts",
+      "hasChanged ? pauseMs.changed : pauseMs.unchanged",
+      "pauseMs.changed"
+    )
   ),
   mutant(
     "a link key that players cannot derive",

@@ -1,11 +1,11 @@
 /** Nodes of private clusters on a virtual LAN. */
 import { Context, Effect, Layer, Schedule, type Scope, Stream } from "effect"
 import type { KeyPair } from "../../../../src/core/network/noise/KeyPair.ts"
-import * as TrustedKeysStored from "../../../../src/layers/cluster/TrustedKeysStored.ts"
 import * as NodeIdentityFixed from "../../../../src/layers/network/identity/NodeIdentityFixed.ts"
 import * as MessageQueuesBounded from "../../../../src/layers/network/queues/MessageQueuesBounded.ts"
 import type { VirtualLan } from "../../../../src/layers/node/virtual/VirtualLan.ts"
 import { peerIdOf } from "../../../../src/layers/node/virtual/VirtualNode.ts"
+import * as TrustedKeysStored from "../../../../src/layers/server/placement/TrustedKeysStored.ts"
 import type { Conversation } from "../../../../src/protocol/Conversation.ts"
 import type { PeerId } from "../../../../src/protocol/Ids.ts"
 import * as Invitation from "../../../../src/protocol/Invitation.ts"

@@ -2,7 +2,7 @@
 import { Effect, Logger, LogLevel } from "effect"
 import { assert, describe, it } from "vitest"
 import * as Room from "../../../../src/core/room/Room.ts"
-import { MemoryDisk } from "../../../../src/layers/storage/journal/JournalMemory.ts"
+import { MemoryDisk } from "../../../../src/layers/peer/journal/JournalMemory.ts"
 import * as VirtualTime from "../../../../src/tools/simulation/time/VirtualTime.ts"
 import { advance, agreedHost, lostOf, makeCluster, mistakes, stateOf } from "./cluster.ts"
 

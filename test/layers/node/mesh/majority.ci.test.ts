@@ -2,7 +2,7 @@
 import { Context, Effect } from "effect"
 import { assert, describe } from "vitest"
 import { GroupDisk } from "../../../../src/layers/consensus/group/RaftGroupStorageMemory.ts"
-import { MemoryDisk } from "../../../../src/layers/storage/journal/JournalMemory.ts"
+import { MemoryDisk } from "../../../../src/layers/peer/journal/JournalMemory.ts"
 import { GameServer } from "../../../../src/services/GameServer.ts"
 import { slow } from "../../../setup/slow.ts"
 import { inTime, unbroken } from "./checks.ts"

@@ -1,7 +1,7 @@
 /** A player's app in one tab. It uses only the public room, and passes on what it sees to the oracle. */
 import type { Absence, ClientError, TabRoom, TabStatus } from "../../../../src/browser/client/index.ts"
 import { repeat } from "../../../../src/browser/webrtc/Clock.ts"
-import type { notebook } from "../../host/actions/notebook.ts"
+import type { notebook } from "../../hosting/actions/notebook.ts"
 import type { Oracle } from "./Oracle.ts"
 import type { Tab } from "./Tab.ts"
 import type { World } from "./World.ts"

@@ -1,5 +1,5 @@
 /** An evening among friends: tabs open, close, reload, freeze, get duplicated, lose their storage and return. */
-import { notebook } from "../../host/actions/notebook.ts"
+import { notebook } from "../../hosting/actions/notebook.ts"
 import { App } from "./App.ts"
 import { Browser, WebStorage } from "./Browser.ts"
 import { Oracle } from "./Oracle.ts"

@@ -1,5 +1,5 @@
 /** Judges an evening by what the apps were given: views, the results of `send`, and rollbacks. */
-import type { Notes } from "../../host/actions/notebook.ts"
+import type { Notes } from "../../hosting/actions/notebook.ts"
 import type { World } from "./World.ts"
 
 /** An app must hear of a rollback after it has run for this long with a view that shows it. */

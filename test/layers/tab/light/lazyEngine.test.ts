@@ -4,7 +4,7 @@ import { assert, it } from "vitest"
 
 const engine = new RegExp(`^src/(?:${
   [
-    "layers/(?:engine|consensus/(?:election|raft)|host/ticking|storage/journal)/",
+    "layers/(?:consensus/(?:election|raft)|hosting|peer/(?:engine|ticking|journal))/",
     "layers/clients/(?!sessions/PageStore)",
     "core/(?:election/bully|host/sequencer|sync)/",
     "core/replication/ColdStart"

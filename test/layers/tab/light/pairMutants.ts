@@ -20,7 +20,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "the host's wait for its partner",
-    edits: [edit("layers/host/ticking/PairDriver.ts", "hosting.followers.partner = awaited", "")],
+    edits: [edit("layers/peer/ticking/PairDriver.ts", "hosting.followers.partner = awaited", "")],
     scenario: { ...scenario, mishap: "offline" },
     caughtBy
   }

@@ -4,7 +4,7 @@
  */
 import { majority } from "../../../../src/core/raft/Quorum.ts"
 import * as Room from "../../../../src/core/room/Room.ts"
-import { Hosting } from "../../../../src/layers/host/ticking/Hosting.ts"
+import { Hosting } from "../../../../src/layers/peer/ticking/Hosting.ts"
 import type { Event } from "../../../../src/protocol/Event.ts"
 import type { Seq } from "../../../../src/protocol/Ids.ts"
 import { foldAll, reignOf, room } from "../../../core/logs.ts"

@@ -75,7 +75,7 @@ export const clients: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "loss notices",
     edits: [
       edit(
-        "layers/host/ticking/UndonePlay.ts",
+        "layers/hosting/UndonePlay.ts",
         "notices.unsafeOffer({ _tag: \"lost\", room, lost })",
         ""
       )

@@ -16,19 +16,19 @@ const restartAfterCheckpoint: Scenario = {
 const readsOldestFirst = [
   edit("core/storage/journal/Restoring.ts", "for (const file of files) {", "for (const file of files.toReversed()) {"),
   // Keeps the older file, which otherwise exists beside the newer one for only a few milliseconds.
-  edit("layers/storage/journal/LogFiles.ts", "Effect.forEach(older,", "Effect.forEach(older.slice(0, -1),")
+  edit("layers/peer/journal/LogFiles.ts", "Effect.forEach(older,", "Effect.forEach(older.slice(0, -1),")
 ]
 
 export const journal: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "syncing the journal before an acknowledgement (`ack`)",
-    edits: [edit("layers/storage/journal/JournalWriter.ts", "sync === \"ack\" ? log.waitingRooms : ", "")],
+    edits: [edit("layers/peer/journal/JournalWriter.ts", "sync === \"ack\" ? log.waitingRooms : ", "")],
     scenario: { nodes: 1, disks: "ack", durationMs: 1_500, faults: [at(1_050, blackout(true))] },
     caughtBy: /^kept:/
   },
   {
     lacks: "showing only states that are in the journal",
-    edits: [edit("layers/host/ticking/ReplicaJournal.ts", "journal.keptUpTo(room)", "Infinity")],
+    edits: [edit("layers/peer/ticking/ReplicaJournal.ts", "journal.keptUpTo(room)", "Infinity")],
     scenario: {
       nodes: 1,
       disks: "ack",

@@ -51,7 +51,7 @@ export const replication: ReadonlyArray<Mutant<Scenario | CatchUp | Rule>> = [
     lacks: "fencing",
     edits: [
       edit(
-        "layers/host/ticking/Following.ts",
+        "layers/peer/ticking/Following.ts",
         "return follows && from === said.host && equals(reign, said)",
         "return reign !== null"
       )
@@ -88,7 +88,7 @@ export const replication: ReadonlyArray<Mutant<Scenario | CatchUp | Rule>> = [
     lacks: "keeping the play from before a split",
     edits: [
       edit(
-        "layers/host/ticking/Syncing.ts",
+        "layers/peer/ticking/Syncing.ts",
         "if (store.get(mainRoom) === undefined) yield* open(",
         "if (store.get(mainRoom) !== undefined) store.evict(mainRoom)\nyield* open("
       )
@@ -160,7 +160,7 @@ export const replication: ReadonlyArray<Mutant<Scenario | CatchUp | Rule>> = [
     lacks: "checking the log's epoch before showing more of it",
     edits: [
       edit(
-        "layers/host/ticking/Following.ts",
+        "layers/peer/ticking/Following.ts",
         "equals(rooms.head(room)?.reign ?? null, reign)",
         "rooms.head(room) !== undefined"
       )
@@ -170,7 +170,7 @@ export const replication: ReadonlyArray<Mutant<Scenario | CatchUp | Rule>> = [
   },
   {
     lacks: "learning of a member's blocked rooms",
-    edits: [edit("layers/host/ticking/UnusableCopies.ts", "const head of blocked)", "const head of [])")],
+    edits: [edit("layers/peer/ticking/UnusableCopies.ts", "const head of blocked)", "const head of [])")],
     scenario: { rule: "blocked" },
     caughtBy: /^lost:/
   },

@@ -24,7 +24,7 @@ const storedMeetsLarger: Scenario = {
 export const stored: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "a stored match replacing one that has only just begun",
-    edits: [edit("layers/host/ticking/Syncing.ts", "displaces(stored, own, justBegunSeq(game.tickRate))", "false")],
+    edits: [edit("layers/peer/ticking/Syncing.ts", "displaces(stored, own, justBegunSeq(game.tickRate))", "false")],
     scenario: {
       nodes: 2,
       disks: "ack",
@@ -62,7 +62,7 @@ export const stored: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "noticing that stored play is undone",
-    edits: [edit("layers/host/ticking/ReplicaJournal.ts", "replaced !== null", "false")],
+    edits: [edit("layers/peer/ticking/ReplicaJournal.ts", "replaced !== null", "false")],
     scenario: staleNodePlaysAlone,
     caughtBy: /^reported:/
   },
@@ -75,14 +75,14 @@ export const stored: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "logging undone play",
     edits: [
-      edit("layers/host/ticking/UndonePlay.ts", "run(Effect.annotateLogs(line,", "void (Effect.annotateLogs(line,")
+      edit("layers/hosting/UndonePlay.ts", "run(Effect.annotateLogs(line,", "void (Effect.annotateLogs(line,")
     ],
     scenario: { durationMs: 3_400, faults: [at(800, partition([C], 800))] },
     caughtBy: /^reported: .*without a log/
   },
   {
     lacks: "a nonce that tells apart two copies that host the same epoch",
-    edits: [edit("layers/host/ticking/ChangingRules.ts", "nonce: freshNonce()", "nonce: 0")],
+    edits: [edit("layers/peer/ticking/ChangingRules.ts", "nonce: freshNonce()", "nonce: 0")],
     scenario: {
       game: "idleTally",
       quorum: true,

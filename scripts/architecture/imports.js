@@ -90,7 +90,19 @@ const groupsOf = {
     "diagnosis",
     "tab"
   ],
-  layers: ["network", "storage", "consensus", "host", "clients", "http", "engine", "cluster", "tab", "node"]
+  layers: ["network", "sqlite", "consensus", "hosting", "clients", "http", "peer", "tab", "server", "node"]
+}
+
+/** The two engines know nothing of each other, and only `node` puts either to work. A tab is a peer. */
+const peerGroups = new Set(["peer", "tab"])
+
+/** A thread's entry point is a program of its own, which runs the SQLite files of all groups. */
+const threadEntry = "src/layers/sqlite/sqliteThreadMain.ts"
+
+/** The groups that a group may import. @param {string} module @param {string} group */
+const groupsBelow = (module, group) => {
+  const groups = groupsOf[module] ?? []
+  return groups.slice(0, groups.indexOf(group)).filter((lower) => group !== "server" || !peerGroups.has(lower))
 }
 
 /**
@@ -101,14 +113,14 @@ const openersOf = {
   "Room.ts": [
     "core/diagnosis/replay/ReplayCursor.ts",
     "games/Change.ts",
-    "layers/cluster/runner/ExpiredRows.ts",
-    "layers/cluster/runner/Namesakes.ts",
-    "layers/cluster/runner/OperatorCommands.ts",
-    "layers/host/committed/RoomsMachine.ts",
-    "layers/host/committed/StoredLog.ts",
-    "layers/host/sleeping/SleeperFile.ts",
+    "layers/server/archive/ExpiredRows.ts",
+    "layers/server/deploys/Namesakes.ts",
+    "layers/server/backend/OperatorCommands.ts",
+    "layers/peer/committed/RoomsMachine.ts",
+    "layers/peer/committed/StoredLog.ts",
+    "layers/peer/sleeping/SleeperFile.ts",
     "layers/http/rooms/RoomFile.ts",
-    "layers/storage/journal/Reading.ts",
+    "layers/peer/journal/Reading.ts",
     "layers/tab/InheritedJournal.ts",
     "programs/look/replay/Checking.ts"
   ],
@@ -116,29 +128,37 @@ const openersOf = {
   "FormerRules.ts": [
     "core/diagnosis/replay/Replay.ts",
     "core/diagnosis/replay/Verify.ts",
-    "layers/cluster/runner/Namesakes.ts",
+    "layers/server/deploys/Namesakes.ts",
     "programs/look/replay/Checking.ts",
     "programs/look/replay/Files.ts",
     "programs/rules/OwnGame.ts"
   ],
   "CommittedLog.ts": [
-    "layers/host/committed/MatchStorage.ts",
-    "layers/host/committed/RoomsMachine.ts",
-    "layers/host/committed/StoredLog.ts",
+    "layers/peer/committed/MatchStorage.ts",
+    "layers/peer/committed/RoomsMachine.ts",
+    "layers/peer/committed/StoredLog.ts",
     "layers/tab/StoredGroup.ts"
   ],
   "Journal.ts": [
-    "layers/host/port/StoredFiles.ts",
-    "layers/host/port/Remains.ts",
-    "layers/storage/journal/Loading.ts",
-    "layers/storage/journal/Reading.ts",
-    "layers/storage/journal/Recovery.ts"
+    "layers/peer/port/StoredFiles.ts",
+    "layers/peer/port/Remains.ts",
+    "layers/peer/journal/Loading.ts",
+    "layers/peer/journal/Reading.ts",
+    "layers/peer/journal/Recovery.ts"
   ],
-  "Postgres.ts": ["layers/storage/postgres/PageArchivePostgres.ts", "layers/storage/postgres/PostgresPlayers.ts"],
-  "runners/Majority.ts": ["layers/node/conversion/Conversion.ts"],
-  "runners/StorageLog.ts": ["layers/node/conversion/Conversion.ts", "layers/node/conversion/VoterFiles.ts"],
+  "Postgres.ts": [
+    "layers/server/storage/postgres/PageArchivePostgres.ts",
+    "layers/server/storage/postgres/PostgresPlayers.ts"
+  ],
+  "runners/Conversion.ts": [
+    "layers/node/directory/DirectoryGames.ts",
+    "layers/node/directory/EmbeddedStorage.ts",
+    "programs/cluster/Convert.ts",
+    "programs/cluster/StoredStates.ts"
+  ],
+  "runners/VoterDirectories.ts": ["layers/node/directory/EmbeddedStorage.ts"],
   "RaftGroup.ts": ["layers/consensus/group/RaftGroupStorageKept.ts"],
-  "RunnerRows.ts": ["layers/cluster/runner/Namesakes.ts"],
+  "RunnerRows.ts": ["layers/server/deploys/Namesakes.ts"],
   "Seats.ts": ["browser/client/Seats.ts"],
   "Recording.ts": [
     "layers/http/inspection/DevRooms.ts",
@@ -147,16 +167,17 @@ const openersOf = {
   ]
 }
 
-/** The modules that may use Node's own. */
-const onNode = new Set([
+/** The folders of src that may use Node's modules. */
+const onNode = [
   "layers",
   "programs",
   "server/attach",
   "showcase/eventrelay",
   "tools/simulation",
   "tools/transportkit",
-  "tools/vite"
-])
+  "tools/vite",
+  "upgrade/runners"
+]
 
 /** The parts of the client that `hostless/client` does not publish. */
 const clientInternals =
@@ -174,13 +195,13 @@ export const isEntryPoint = (path) => moduleAt(path) === "entries" || path === `
 /** The folder of `module` that contains a file, or null. @param {string} module @param {string} path */
 export const groupAt = (module, path) => new RegExp(`^src/${module}/([^/]+)/`).exec(path)?.[1] ?? null
 
-/** @param {string} module @param {Import} imported @returns {[rule: string, text: string] | null} */
-const packageProblem = (module, { specifier, typesOnly }) => {
+/** @param {string} path @param {string} module @param {Import} imported @returns {[rule: string, text: string] | null} */
+const packageProblem = (path, module, { specifier, typesOnly }) => {
   if (/^hostless(?:\/|$)/.test(specifier)) {
     return ["imports", `"${specifier}" is this package itself: import the file by its relative path`]
   }
   if (typesOnly) return null
-  if (specifier.startsWith("node:") && !onNode.has(module)) {
+  if (specifier.startsWith("node:") && !onNode.some((folder) => path.startsWith(`src/${folder}/`))) {
     return ["packages", `${module} must run anywhere: move the code that needs "${specifier}" to src/layers`]
   }
   return module === "core" && /^(?:effect|@effect\/.*)(?:\/|$)/.test(specifier)
@@ -194,9 +215,11 @@ const fileProblem = (path, module, target) => {
   const groups = groupsOf[module] ?? []
   const group = groupAt(module, path) ?? ""
   const otherGroup = groupAt(module, target) ?? ""
-  if (groups.includes(group) && groups.indexOf(otherGroup) > groups.indexOf(group)) {
-    const lower = groups.slice(0, groups.indexOf(group)).join(", ") || "no other group"
-    return ["groups", `${module}/${group} may not import ${module}/${otherGroup}. It may import ${lower}`]
+  const lower = groupsBelow(module, group)
+  const crossesGroups = groups.includes(group) && groups.includes(otherGroup) && otherGroup !== group
+  if (crossesGroups && !lower.includes(otherGroup) && path !== threadEntry) {
+    const list = lower.join(", ") || "no other group"
+    return ["groups", `${module}/${group} may not import ${module}/${otherGroup}. It may import ${list}`]
   }
   if (path.startsWith("src/showcase/page/") && clientInternals.test(target)) {
     return ["imports", `the built-in page may use only what any app can: import the client's index.ts, not ${target}`]
@@ -231,7 +254,7 @@ export const checkImports = ({ imports, path }) => {
     return [{ file: path, line: 1, rule: "groups", text: `this file is in no group: use one of ${groups.join(", ")}` }]
   }
   return imports.flatMap((one) => {
-    const problem = one.target === null ? packageProblem(module, one) : fileProblem(path, module, one.target)
+    const problem = one.target === null ? packageProblem(path, module, one) : fileProblem(path, module, one.target)
     return problem === null ? [] : [{ file: path, line: one.line, rule: problem[0], text: problem[1] }]
   })
 }

@@ -68,14 +68,14 @@ describe("import rules", () => {
     expectViolations({
       "src/upgrade/Room.ts": "export const a = 1\n",
       "src/upgrade/Inner.ts": "export { a } from \"./Room.ts\"\n",
-      "src/layers/host/sleeping/SleeperFile.ts": `${room}import "../../../upgrade/Inner.ts"\n`,
-      "src/layers/host/sleeping/Typed.ts": room.replace("import", "import type"),
-      "src/layers/host/sleeping/Waking.ts": `${room}await import("../../../upgrade/Room.ts")\n`
+      "src/layers/peer/sleeping/SleeperFile.ts": `${room}import "../../../upgrade/Inner.ts"\n`,
+      "src/layers/peer/sleeping/Typed.ts": room.replace("import", "import type"),
+      "src/layers/peer/sleeping/Waking.ts": `${room}await import("../../../upgrade/Room.ts")\n`
     }, [
-      "src/layers/host/sleeping/SleeperFile.ts:2 upgrade",
-      "src/layers/host/sleeping/Typed.ts:1 upgrade",
-      "src/layers/host/sleeping/Waking.ts:1 upgrade",
-      "src/layers/host/sleeping/Waking.ts:2 upgrade"
+      "src/layers/peer/sleeping/SleeperFile.ts:2 upgrade",
+      "src/layers/peer/sleeping/Typed.ts:1 upgrade",
+      "src/layers/peer/sleeping/Waking.ts:1 upgrade",
+      "src/layers/peer/sleeping/Waking.ts:2 upgrade"
     ])
   })
 
@@ -105,21 +105,38 @@ describe("import rules", () => {
   it("layers import only lower levels, and every folder has a level", () => {
     expectViolations({
       "src/entries/layers.ts": "export * as A from \"./node/A.ts\"\n",
-      "src/layers/storage/A.ts": [
+      "src/layers/sqlite/A.ts": [
         "import { a } from \"../network/udp/A.ts\"",
         "import { b } from \"./B.ts\"",
         "import { c } from \"../consensus/A.ts\"",
         "import type { D } from \"../node/A.ts\""
       ].join("\n"),
-      "src/layers/storage/deeper/A.ts": "import { a } from \"../A.ts\"\nimport { b } from \"../../host/A.ts\"\n",
+      "src/layers/sqlite/deeper/A.ts": "import { a } from \"../A.ts\"\nimport { b } from \"../../hosting/A.ts\"\n",
       "src/layers/Flat.ts": "",
       "src/layers/cellar/A.ts": ""
     }, [
       "src/layers/Flat.ts:1 groups",
       "src/layers/cellar/A.ts:1 groups",
-      "src/layers/storage/A.ts:3 groups",
-      "src/layers/storage/A.ts:4 groups",
-      "src/layers/storage/deeper/A.ts:2 groups"
+      "src/layers/sqlite/A.ts:3 groups",
+      "src/layers/sqlite/A.ts:4 groups",
+      "src/layers/sqlite/deeper/A.ts:2 groups"
+    ])
+  })
+
+  it("the peers' engine and the server's import nothing of each other", () => {
+    expectViolations({
+      "src/layers/peer/ticking/A.ts": "import \"../../hosting/A.ts\"\nimport \"../../server/A.ts\"\n",
+      "src/layers/tab/A.ts": "import \"../peer/A.ts\"\nimport \"../server/A.ts\"\n",
+      "src/layers/server/A.ts":
+        "import \"../hosting/A.ts\"\nimport type { A } from \"../peer/A.ts\"\nimport \"../tab/A.ts\"\n",
+      "src/layers/hosting/A.ts": "import \"../peer/A.ts\"\n",
+      "src/layers/node/A.ts": "import \"../peer/A.ts\"\nimport \"../server/A.ts\"\n"
+    }, [
+      "src/layers/hosting/A.ts:1 groups",
+      "src/layers/peer/ticking/A.ts:2 groups",
+      "src/layers/server/A.ts:2 groups",
+      "src/layers/server/A.ts:3 groups",
+      "src/layers/tab/A.ts:2 groups"
     ])
   })
 
@@ -475,8 +492,8 @@ describe("documents", () => {
       "src/entries/layers.ts": "export * as A from \"./network/A.ts\"\n",
       "src/layers/network/A.ts":
         "import { a } from \"../../core/data/A.ts\"\nimport { b } from \"../../protocol/A.ts\"\n",
-      "src/layers/storage/A.ts": "import { a } from \"../network/A.ts\"\n// import \"../host/A.ts\"\n",
-      "src/layers/host/A.ts": "import { a } from \"../storage/A.ts\"\nimport { b } from \"../network/A.ts\"\n"
+      "src/layers/sqlite/A.ts": "import { a } from \"../network/A.ts\"\n// import \"../hosting/A.ts\"\n",
+      "src/layers/hosting/A.ts": "import { a } from \"../sqlite/A.ts\"\nimport { b } from \"../network/A.ts\"\n"
     })
     assert.deepStrictEqual(check({}).found, [`${page}:4 drawn`])
     const { status, stderr } = spawnSync(
@@ -491,13 +508,13 @@ describe("documents", () => {
     assert.deepStrictEqual(arrows, [
       "  core --> protocol",
       "  layers --> core",
-      "  host --> storage",
-      "  storage --> network"
+      "  hosting --> sqlite",
+      "  sqlite --> network"
     ])
     assert.include(drawn, "<!-- end -->\n\nEnd.\n")
     expectViolations({}, [])
-    write({ "src/layers/host/A.ts": "import { b } from \"../network/A.ts\"\n" })
-    assert.deepStrictEqual(check({}).found, [`${page}:${drawn.split("\n").indexOf("  host --> storage") + 1} drawn`])
+    write({ "src/layers/hosting/A.ts": "import { b } from \"../network/A.ts\"\n" })
+    assert.deepStrictEqual(check({}).found, [`${page}:${drawn.split("\n").indexOf("  hosting --> sqlite") + 1} drawn`])
   })
 })
 

@@ -9,7 +9,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "comparing a stored position",
     edits: [edit(positions, "divergedTicks(played, view)", "null")],
-    scenario: { way: "servers", title: "her side of a split loses" },
+    scenario: { way: "peers", title: "her side of a split loses" },
     caughtBy: /^notices: 0/
   },
   {
@@ -39,7 +39,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "checking the claim that nothing was lost",
     edits: [edit("layers/peer/ticking/ReplicaFolding.ts", "{ ...change, nothingLost }", "change")],
-    scenario: { way: "servers", title: "her side of a split loses" },
+    scenario: { way: "peers", title: "her side of a split loses" },
     caughtBy: /^claim/
   }
 ]

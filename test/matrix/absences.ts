@@ -101,7 +101,7 @@ const withoutWaiting = { journalSync: 100 }
 
 const table = {
   "her side of a split loses": {
-    ways: ["LAN", "servers", "broker"],
+    ways: ["LAN", "peers", "broker"],
     tell: async (t) => {
       const claims = t.hearClaims()
       t.running.cut(t.home)
@@ -118,7 +118,7 @@ const table = {
   },
 
   "her copy of a sleeping room loses": {
-    ways: ["servers"],
+    ways: ["peers"],
     rules: { lifetime },
     tell: async (t) => {
       t.running.cut("A")
@@ -195,7 +195,7 @@ const table = {
   },
 
   "all disks are lost, and another room takes the name": {
-    ways: ["LAN", "servers", "quorum", "committed"],
+    ways: ["LAN", "peers", "quorum", "committed"],
     tell: async (t) => {
       const { nodes } = t.running
       const bo = await t.running.roomOf("Bo")
@@ -226,7 +226,7 @@ const table = {
   },
 
   "the host changes ten times": {
-    ways: ["servers", "Raft", "committed"],
+    ways: ["peers", "Raft", "committed"],
     tell: async (t) => {
       t.kill()
       for (let count = 0; count < 10; count++) {
@@ -243,7 +243,7 @@ const table = {
   },
 
   "her room expires": {
-    ways: ["LAN", "servers", "runners"],
+    ways: ["LAN", "peers", "runners"],
     rules: { lifetime: { roomMs: 300_000 } },
     tell: async (t) => {
       const { nodes } = t.running

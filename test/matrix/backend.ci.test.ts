@@ -22,15 +22,15 @@ describe.each(["Raft", "runners"] as const)("%s:", (way) => {
 })
 
 it.each(Object.entries(deletions).filter(([, entry]) => !("needs" in entry)))(
-  "servers: %s",
-  (_, entry) => run("servers", entry)
+  "peers: %s",
+  (_, entry) => run("peers", entry)
 )
 
 it("quorum: a deleted room does not return", () =>
   run("quorum", deletions["a deleted room does not return with the host that was down"]))
 
-it("servers: a sleeping room whose migration has failed is listed as suspended", () =>
-  run("servers", {
+it("peers: a sleeping room whose migration has failed is listed as suspended", () =>
+  run("peers", {
     nodes: ["A"],
     tell: async ({ asleep, create, listed, rooms, running, send, way, world }) => {
       await create()

@@ -32,13 +32,13 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "completing a deletion after a restart",
     edits: [edit("layers/peer/port/LocalDeletion.ts", "begin(deletions.unswept())", "begin([])")],
-    scenario: { way: "servers", title: "a deletion survives a power cut, and reaches the copies of another version" },
+    scenario: { way: "peers", title: "a deletion survives a power cut, and reaches the copies of another version" },
     caughtBy: /^(rooms|files)/
   },
   {
     lacks: "rewriting the logs that were set aside",
     edits: [edit("layers/peer/port/Remains.ts", "if (!isAffected) return", "if (true) return")],
-    scenario: { way: "servers", title: "a blocked room is deleted from the log that another one shares" },
+    scenario: { way: "peers", title: "a blocked room is deleted from the log that another one shares" },
     caughtBy: /^files/
   }
 ]

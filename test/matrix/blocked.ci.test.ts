@@ -33,7 +33,7 @@ const throwingOnce = (mode: Mode) => {
 
 inModes(it)(
   [
-    ["servers", "State rejects", strict],
+    ["peers", "State rejects", strict],
     ["quorum", "the rules cannot replay", throwing],
     ["tabs", "State rejects", strict]
   ] as const
@@ -81,7 +81,7 @@ const poisons = {
 
 inModes(it)(
   [
-    ["servers", "has the key __proto__"],
+    ["peers", "has the key __proto__"],
     ["LAN", "is too large"],
     ["quorum", "has the key __proto__"],
     ["quorum", "does not match State"]

@@ -145,7 +145,7 @@ export const failureStories = (failure: keyof typeof failures, chosen: ReadonlyA
         }, empty)
     )
 
-    it.each(among(chosen, ["servers", "committed", "runners", "tabs"]))(
+    it.each(among(chosen, ["peers", "committed", "runners", "tabs"]))(
       "opens no room if it is setup: %s",
       (way) =>
         audited(way, async (stage) => {
@@ -203,7 +203,7 @@ export const otherStories = (chosen: ReadonlyArray<Way>): void => {
       }, empty)
   )
 
-  it.each(among(chosen, ["servers", "committed", "runners"]))(
+  it.each(among(chosen, ["peers", "committed", "runners"]))(
     "a suspended main room stops neither quick match nor other rooms: %s",
     (way) =>
       audited(way, async (stage) => {
@@ -226,7 +226,7 @@ export const otherStories = (chosen: ReadonlyArray<Way>): void => {
       }, empty)
   )
 
-  it.each(among(chosen, ["servers", "Raft", "runners"]))(
+  it.each(among(chosen, ["peers", "Raft", "runners"]))(
     "a follower that alone fails takes a snapshot: %s",
     (way) =>
       audited(way, async (stage) => {
@@ -248,7 +248,7 @@ export const otherStories = (chosen: ReadonlyArray<Way>): void => {
       }, empty)
   )
 
-  it.each(among(chosen, ["servers", "committed", "runners"]))(
+  it.each(among(chosen, ["peers", "committed", "runners"]))(
     "a view that keeps failing costs nobody a seat: %s",
     (way) =>
       audited(way, async (stage) => {

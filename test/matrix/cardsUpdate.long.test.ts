@@ -59,7 +59,7 @@ const reload = async (way: Way, running: Running, world: World): Promise<Array<G
 const pointsIn = ({ view }: Room) =>
   Object.fromEntries(Object.keys(view.players).map((seat) => [seat, view.players[seat].points]))
 
-inModes(describe)(["servers", "runners", "tabs"] as const)("a match of the cards template of 0.5.0: %s", (way) => {
+inModes(describe)(["peers", "runners", "tabs"] as const)("a match of the cards template of 0.5.0: %s", (way) => {
   it("continues in mid-turn", () =>
     story(way, formerGame(oldCards), null, async (running, world) => {
       const old = await begin(running, world)

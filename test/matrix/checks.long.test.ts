@@ -2,7 +2,7 @@ import { assert, it } from "vitest"
 import { worldOf } from "../layers/hosting/checks/world.ts"
 import { story } from "./ways.ts"
 
-it.each(["servers", "runners", "tabs"] as const)("nodes validate and compare only what has changed (%s)", (way) => {
+it.each(["peers", "runners", "tabs"] as const)("nodes validate and compare only what has changed (%s)", (way) => {
   const size = 1_500
   const { counts, gameWith, privateView } = worldOf("list", size)
   return story(way, gameWith({ tickRate: 30 }), null, async (running, world, logs) => {

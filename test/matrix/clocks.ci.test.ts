@@ -2,7 +2,7 @@ import { describe, it } from "vitest"
 import { stories } from "./clocks.ts"
 import { inModes } from "./inModes.ts"
 
-inModes(describe)(["servers", "runners"] as const)("%s", (way) => {
+inModes(describe)(["peers", "runners"] as const)("%s", (way) => {
   it.each(Object.entries(stories))("%s", (_, tell) => tell(way))
 })
 

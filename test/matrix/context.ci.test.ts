@@ -18,7 +18,7 @@ import { story } from "./ways.ts"
 
 type Page = GameRoom<typeof Dice>
 
-const engines = ["servers", "runners", "tabs"] as const
+const engines = ["peers", "runners", "tabs"] as const
 
 const until = async (world: World, what: string, holds: () => boolean): Promise<void> =>
   assert(await world.until(holds, 30_000), `stuck: ${what}`)
@@ -216,7 +216,7 @@ it("a committed game draws Math.random from its log, and fails a move that reads
   })
 })
 
-inModes(it)(["servers", "runners"] as const)("no client receives the private parts of the context: %s", (way) => {
+inModes(it)(["peers", "runners"] as const)("no client receives the private parts of the context: %s", (way) => {
   const draws = vi.spyOn(Draws.prototype, "below")
   onTestFinished(() => draws.mockRestore())
   const hooks = { onAuth: ({ token }) => ({ id: `account-of-${token}`, data: { purse: "private-purse" } }) }
@@ -271,7 +271,7 @@ it("a failure is logged with its move or timer, and a suspended room's timer doe
     timers: { fuse: () => assert.fail("planted") },
     shownTimers: ["fuse"]
   })
-  return story("servers", Broken, null, async (running, world, logs) => {
+  return story("peers", Broken, null, async (running, world, logs) => {
     const ada = await running.join("Ada") as GameRoom<typeof Broken>
     assert.match(
       await failureOf(ada.moves.halve("1" as never)),

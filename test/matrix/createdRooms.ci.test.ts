@@ -21,7 +21,7 @@ const moves = {
 }
 const game = gameWith(["sleeping"], { moves, Command: Schema.Literal("gift"), onCommand: () => {} })
 
-for (const way of ["servers", "runners"] as const) {
+for (const way of ["peers", "runners"] as const) {
   it(`a created room admits only its accounts, until it is over: ${way}`, () =>
     story(way, game, hooks, async (running, world) => {
       const enter = (token: string, spectate = false) => running.visit(token, { room: id, token, spectate })

@@ -40,8 +40,8 @@ const gameOf = (kind: keyof typeof members, changes: object = {}): AnyGame =>
 
 inModes(it)(
   [
-    ["servers", "shared"],
-    ["servers", "predicted"],
+    ["peers", "shared"],
+    ["peers", "predicted"],
     ["runners", "private"],
     ["tabs", "untyped"]
   ] as const

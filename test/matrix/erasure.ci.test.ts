@@ -32,7 +32,7 @@ const chatFor = (way: Way): AnyGame =>
     onErase: (state, account) => void (state.lines = state.lines.filter(({ by }) => by !== account.id))
   })
 
-const ways = ["servers", "Raft", "runners"] as const
+const ways = ["peers", "Raft", "runners"] as const
 
 inModes(describe)(ways)("%s:", (way) => {
   it("a world whose other players are away needs force, and the account's own room does not", () =>
@@ -104,8 +104,8 @@ inModes(it)(ways)(
     }, { limitMs: 240_000, nodes: [..."ABC", ...modes[way].engine === "runners" ? ["gateway 1"] : []] })
 )
 
-it("servers: one that was down forgets the account when the call is repeated", () =>
-  run("servers", {
+it("peers: one that was down forgets the account when the call is repeated", () =>
+  run("peers", {
     rules: { onErase },
     tell: async (steps) => {
       const { asleep, create, items, rooms, running, send, world } = steps
@@ -123,7 +123,7 @@ it("servers: one that was down forgets the account when the call is repeated", (
   }))
 
 it("testRoom erases an account", () => {
-  const chat = testRoom(chatFor("servers") as ContextGame)
+  const chat = testRoom(chatFor("peers") as ContextGame)
   for (const account of [ada, bo]) chat.moves(chat.join("Player", { id: account })).say!("Hello")
   chat.erase(ada)
   check("chat", [chat.seats, chat.state], [[2], { lines: [{ by: bo, text: "Hello" }] }])

@@ -11,7 +11,7 @@ describe("runners", () => {
   it.each(Object.entries(onRunners))("%s", (_, tell) => tell())
 })
 
-inModes(it)([["runners", 1], ["servers", 4_000], ["committed", 1]] as const)(
+inModes(it)([["runners", 1], ["peers", 4_000], ["committed", 1]] as const)(
   "%s: one player's failing effects of length %i hold up nobody else",
   withFailingEffects
 )

@@ -7,7 +7,7 @@ import { table } from "./page.ts"
 
 /** Some features need `--data-dir`, with which `play` runs the same engine as a peer. */
 const columns: Record<string, Way> = {
-  LAN: "servers",
+  LAN: "peers",
   Peers: "Raft",
   Broker: "broker",
   Servers: "runners",

@@ -115,7 +115,7 @@ const table = {
   },
 
   "a resting client keeps its connection, and gives up a silent node as soon as a move is unanswered": {
-    usual: ["servers"],
+    usual: ["peers"],
     tell: async ({ bo, until, world }) => {
       const statuses = new Set<string>()
       bo.subscribe(() => statuses.add(bo.connection.status))
@@ -154,7 +154,7 @@ const table = {
 
   "a deadline and an absence run on through a failover": {
     rules: { timers },
-    usual: ["servers"],
+    usual: ["peers"],
     isGeneral: true,
     tell: async ({ ada, running, until, world }) => {
       const failovers: Array<number> = []
@@ -222,7 +222,7 @@ const table = {
 
   "a backend's command reaches an idle room": {
     rules: { Command: Schema.String, onCommand: (notes: Notes, command: string) => notes.push(command) },
-    usual: ["runners", "servers"],
+    usual: ["runners", "peers"],
     tell: async ({ ada, quiet, running }) => {
       await running.backend().send("table", "gift", { key: "one" })
       await quiet(500)
@@ -247,7 +247,7 @@ const table = {
   },
 
   "a stored match of a few moves replaces one that an empty node has just begun": {
-    usual: ["servers"],
+    usual: ["peers"],
     tell: async ({ ada, running, until, world }) => {
       await world.sleep(12_000)
       await ada.moves.note!("stored")

@@ -6,7 +6,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "logging the progress of an absence",
     edits: [edit("core/host/sequencer/Timers.ts", "Math.max(5_000, periodMs / 10)", "periodMs")],
-    scenario: { way: "servers", title: "a deadline and an absence run on through a failover" },
+    scenario: { way: "peers", title: "a deadline and an absence run on through a failover" },
     caughtBy: /^seat/
   },
   {
@@ -36,7 +36,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "a timeout for an unanswered message during a rest",
     edits: [edit("browser/client/Connection.ts", "!this.isUnanswered && ", "")],
     scenario: {
-      way: "servers",
+      way: "peers",
       title: "a resting client keeps its connection, and gives up a silent node as soon as a move is unanswered"
     },
     caughtBy: /^timeout/
@@ -50,7 +50,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "counting skipped ticks in a log's length",
     edits: [edit("core/replication/ColdStart.ts", "Math.max(seq, clock ?? 0)", "seq")],
-    scenario: { way: "servers", title: "a stored match of a few moves replaces one that an empty node has just begun" },
+    scenario: { way: "peers", title: "a stored match of a few moves replaces one that an empty node has just begun" },
     caughtBy: /^stored match/
   }
 ]

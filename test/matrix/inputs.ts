@@ -88,7 +88,7 @@ export const throughDeploy = (): Promise<void> => {
     }),
     "edited"
   )
-  return story("servers", signed(dustWith(), "first"), null, async (running, world) => {
+  return story("peers", signed(dustWith(), "first"), null, async (running, world) => {
     const rooms = await gather(running, "Ada")
     const warnings = await warningsOf(async () => {
       await running.redeploy({ game: edited })
@@ -102,7 +102,7 @@ export const throughDeploy = (): Promise<void> => {
 
 export const withRapier = async (): Promise<void> => {
   await prepare(Balls)
-  await story("servers", Balls, null, async (running, world) => {
+  await story("peers", Balls, null, async (running, world) => {
     const rooms = await gather(running, ..."12345678".split("").map((digit) => `Player ${digit}`))
     const bytes = await play(world, rooms, 3)
     assert.isBelow(Math.max(...bytes), 5_000)

@@ -62,7 +62,7 @@ const withClients = (
     }
   )
 
-inModes(describe)(["servers", "runners"] as const)("%s", (way) => {
+inModes(describe)(["peers", "runners"] as const)("%s", (way) => {
   it("applies each action once and delivers each event once, through kills and lost connections", () =>
     withClients(way, async (open, running, world) => {
       const ada = await open({ name: "Ada", room: "table", patches: true }).joined()
@@ -124,7 +124,7 @@ inModes(describe)(["servers", "runners"] as const)("%s", (way) => {
 })
 
 it("names the field of an invalid message, and disconnects a client that sends many", () =>
-  withClients("servers", async (open) => {
+  withClients("peers", async (open) => {
     const client = open(null)
     const join = { type: "join", seatToken: secret(), clientId: secret() }
     const fieldOf = async (message: object | string) => {
@@ -198,7 +198,7 @@ it("treats null as an absent field, unless it is a value of the game", () => {
 })
 
 it("ends a session that cannot succeed, and frees the seat of a player who leaves", () =>
-  withClients("servers", async (open) => {
+  withClients("peers", async (open) => {
     const reasonOf = async (client: JsonClient) => (await client.until(() => client.end)).reason
     assert.equal(await reasonOf(open({}, undefined, "2")), "version")
     assert.equal(await reasonOf(open({ gameVersion: 0 })), "outdated")
@@ -226,7 +226,7 @@ it("refuses a committed game", () =>
 slow(it)(
   "stays ready on another server, and pauses a match only while the program is frozen",
   () =>
-    withClients("servers", async (open, _running, world) => {
+    withClients("peers", async (open, _running, world) => {
       const ada = await open({ name: "Ada" }, "A").joined()
       ada.send({ type: "ready", ready: true })
       await ada.until(() => ada.state.players[0]!.ready)
@@ -252,7 +252,7 @@ slow(it)(
 slow(it)(
   "drops a client that keeps sending but does not read",
   () =>
-    withClients("servers", async (open, _running, world) => {
+    withClients("peers", async (open, _running, world) => {
       const [ada, bo] = [await open({}).joined(), await open({ spectate: true }).joined()]
       bo.answersPings = false
       for (let seconds = 0; bo.closedBy === null && seconds < 25; seconds++) {
@@ -264,7 +264,7 @@ slow(it)(
 )
 
 it("gives a narrow link fewer states, but fresh ones and every event", () =>
-  withClients("servers", async (open, _running, world) => {
+  withClients("peers", async (open, _running, world) => {
     const [ada, bo] = [await open({}).joined(), await open({}).joined()]
     bo.bytesPerMs = 25
     await ada.act(add(0, 5_000))

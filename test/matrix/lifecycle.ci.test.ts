@@ -20,7 +20,7 @@ inModes(it)(ways.filter((way) => modes[way].storage !== "none" && modes[way].eng
     }, { players: ["Ada", "Bo"] })
 )
 
-inModes(it)(["servers", "Raft", "committed", "runners", "committed runners"] as const)(
+inModes(it)(["peers", "Raft", "committed", "runners", "committed runners"] as const)(
   "rooms that are asked for at once stay within --max-rooms: %s",
   (way) =>
     audited(way, async ({ mode, running }) => {

@@ -20,7 +20,7 @@ const count = game({
   moves: { add: (state) => state.count++ }
 })
 
-inModes(it)(["servers", "runners"] as const)(
+inModes(it)(["peers", "runners"] as const)(
   "%s: a player's list has every room, the unfinished ones first",
   (way) =>
     withGuests(

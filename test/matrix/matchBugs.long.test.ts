@@ -32,7 +32,7 @@ describe.each(Object.entries({ "throws": failures.throws, "makes the state inval
       onWake: (state: State) => state.notes[0] === 3 && fail(state)
     })
 
-    it.each(["servers", "Raft", "runners"] as const)(
+    it.each(["peers", "Raft", "runners"] as const)(
       "affects only its own room: %s",
       (way) =>
         story(way, game, null, async (running, world) => {

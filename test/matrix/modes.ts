@@ -19,7 +19,7 @@ export interface Mode {
 const table = {
   "embedded": { engine: "runners", hasMajority: true, storage: "database", isAlone: true },
   "LAN": { engine: "nodes", hasMajority: false, storage: "none" },
-  "servers": { engine: "nodes", hasMajority: false, storage: "disks" },
+  "peers": { engine: "nodes", hasMajority: false, storage: "disks" },
   "broker": { engine: "nodes", hasMajority: false, storage: "disks", transport: "broker" },
   "quorum": { engine: "nodes", hasMajority: true, storage: "disks" },
   "Raft": { engine: "nodes", hasMajority: true, storage: "disks", election: "raft" },

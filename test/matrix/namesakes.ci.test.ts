@@ -6,7 +6,7 @@ import { rulesFor } from "./ledger/game.ts"
 import { modes } from "./modes.ts"
 import { story } from "./ways.ts"
 
-inModes(it)(["LAN", "servers"] as const)(
+inModes(it)(["LAN", "peers"] as const)(
   "a player is told if the other side's room wins although it has ended (%s)",
   (way) =>
     story(way, rulesFor(modes[way]), { onEffect: () => {} }, async (running, world) => {

@@ -19,7 +19,7 @@ const withReplicas = async (running: Running): Promise<Room> => {
   return ada
 }
 
-inModes(describe)(["servers", "runners", "tabs"] as const)("%s", (way) => {
+inModes(describe)(["peers", "runners", "tabs"] as const)("%s", (way) => {
   it("a view of 300 KB arrives over 400 kbit/s within twice its transfer time, and shows its progress", () =>
     story(way, heavy(), null, async (running, world) => {
       const ada = await withReplicas(running)
@@ -73,7 +73,7 @@ const rules = {
   setup: () => ({ ...firstState(), padding })
 }
 
-inModes(it)(["servers", "tabs"] as const)(
+inModes(it)(["peers", "tabs"] as const)(
   "a failover while the first view is arriving loses nothing (%s)",
   (way) =>
     audited(way, async ({ ledger, running, world }) => {
@@ -88,7 +88,7 @@ inModes(it)(["servers", "tabs"] as const)(
 )
 
 it("a client that is downloading a view again after a failover learns of the new host", () =>
-  story("servers", heavy(), null, async (running, world) => {
+  story("peers", heavy(), null, async (running, world) => {
     const phone = await running.join("phone", { through: await running.host("main") })
     await phone.moves.note!({ note: 1, blob: 300_000 })
     running.narrow("phone", 400)

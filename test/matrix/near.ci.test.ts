@@ -1,8 +1,8 @@
 import { describe, it } from "vitest"
 import { stories } from "./near/stories.ts"
 
-describe("servers", () => {
-  it.each(Object.entries(stories))("%s", (_, tell) => tell("servers"))
+describe("peers", () => {
+  it.each(Object.entries(stories))("%s", (_, tell) => tell("peers"))
 })
 
 it.each(["runners", "tabs"] as const)(

@@ -1,7 +1,7 @@
 import { describe, it } from "vitest"
 import { crowd, stories } from "./near/stories.ts"
 
-describe.each(["servers", "runners"] as const)("%s", (way) => {
+describe.each(["peers", "runners"] as const)("%s", (way) => {
   it.each([100, 256])("a match of %s players survives its host", (size) => crowd(way, size))
 })
 

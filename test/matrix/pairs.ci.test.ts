@@ -28,7 +28,7 @@ const playPredicted = async (world: World, note: number, player: Room, ...others
   assert.deepEqual(heard, heard.map(() => [`note ${note}`]))
 }
 
-inModes(describe)(["servers", "runners", "tabs"] as const)("%s", (way) => {
+inModes(describe)(["peers", "runners", "tabs"] as const)("%s", (way) => {
   it("prediction and events follow a match into its rematch, also for a spectator", () =>
     story(way, gameWith(["matches", "prediction", "events"]), null, async (running, world) => {
       const [ada, bo] = await both(running)
@@ -102,7 +102,7 @@ inModes(describe)(["servers", "runners", "tabs"] as const)("%s", (way) => {
   })
 })
 
-inModes(describe)(["servers", "runners"] as const)("%s, with a server file", (way) => {
+inModes(describe)(["peers", "runners"] as const)("%s, with a server file", (way) => {
   it("one player starts a match, and a spectator and another player come once it has slept", () => {
     const game = gameWith(["matches", "sleeping"], { players: { min: 1, max: 2 }, lateJoin: true })
     return story(way, game, signIn, async (running, world) => {
@@ -148,13 +148,13 @@ inModes(describe)(["servers", "runners"] as const)("%s, with a server file", (wa
 slow(it)("a replay of a predicted match with a sleep in it plays its events, and calls no handler", () => {
   const game = gameWith(["matches", "prediction", "events", "effects", "sleeping"])
   let calls = 0
-  return story("servers", game, { ...signIn, onEffect: () => ++calls }, async (running, world) => {
+  return story("peers", game, { ...signIn, onEffect: () => ++calls }, async (running, world) => {
     const before = await both(running)
     await startMatch(world, ...before)
     await playPredicted(world, 1, ...before)
     await before[0].moves.buy!(1)
     await before[0].moves.arm!(30_000)
-    await sleep("servers", running, world, 45_000)
+    await sleep("peers", running, world, 45_000)
     const [ada] = await both(running)
     await ada.moves.win!()
     const viewer = await watchReplay(running, world, game)

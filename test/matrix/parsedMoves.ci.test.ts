@@ -24,7 +24,7 @@ const chat = (members: object = {}) =>
 
 type Page = GameRoom<ReturnType<typeof chat>>
 
-inModes(describe)(["servers", "runners", "tabs", "committed"] as const)("%s", (way) => {
+inModes(describe)(["peers", "runners", "tabs", "committed"] as const)("%s", (way) => {
   it("every node applies the output, also after a failover", () =>
     story(way, chat(way === "committed" ? { ordering: "committed" } : {}), null, async (running, world) => {
       const [ada, bo] = [await running.join("Ada"), await running.join("Bo")] as [Page, Page]
@@ -41,7 +41,7 @@ inModes(describe)(["servers", "runners", "tabs", "committed"] as const)("%s", (w
 })
 
 it("the JSON session gets a result for each move of a batch", () =>
-  story("servers", chat(), null, async (running, world) => {
+  story("peers", chat(), null, async (running, world) => {
     const client = await new JsonClient(running, world, { name: "Ada" }).joined()
     const results = await client.act(
       { move: "say", arg: { text: "a", secret: 1 } },
@@ -56,7 +56,7 @@ it("the JSON session gets a result for each move of a batch", () =>
 
 it("predictMoves gets the output", () => {
   const predictMoves = { say: ({ view }: { view: { lines: Array<string> } }, line: string) => view.lines.push(line) }
-  return story("servers", chat({ predictMoves }), null, async (running) => {
+  return story("peers", chat({ predictMoves }), null, async (running) => {
     const ada = await running.join("Ada") as Page
     const sent = ada.moves.say({ text: " a " })
     assert.deepEqual(ada.view.lines, ["aa!"])
@@ -66,7 +66,7 @@ it("predictMoves gets the output", () => {
 })
 
 it("clients that run the rules get the output of their own moves and of the others'", () =>
-  story("servers", chat({ prediction: { publicActions: true }, step: () => {} }), null, async (running, world) => {
+  story("peers", chat({ prediction: { publicActions: true }, step: () => {} }), null, async (running, world) => {
     const [ada, bo] = [await running.join("Ada"), await running.join("Bo")] as [Page, Page]
     simulateNetwork(ada, { delay: 200 })
     const drawn = new Set<string>()

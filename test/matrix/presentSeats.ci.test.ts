@@ -25,7 +25,7 @@ const notesFor = (way: Way, rules: object): AnyGame =>
     ...rules
   } as never)
 
-inModes(describe)(["servers", "Raft", "committed", "runners"] as const)("%s", (way) => {
+inModes(describe)(["peers", "Raft", "committed", "runners"] as const)("%s", (way) => {
   it.each(Object.entries(kinds))(
     "a page replaces a connection that is still open, %s",
     (_, rules) =>

@@ -230,7 +230,7 @@ describe("who may watch", () => {
     }, { hooks: signIn }))
 
   it("a peer cluster gives no id, and says why it has no replay", () =>
-    story("servers", notes(), null, async (running, world) => {
+    story("peers", notes(), null, async (running, world) => {
       const [ada] = await begin(running, world)
       await ada.moves.finish()
       await world.sleep(200)

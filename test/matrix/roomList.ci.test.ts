@@ -6,7 +6,7 @@ import { story } from "./ways.ts"
 const listOf = ({ rooms }) =>
   Object.fromEntries(rooms.filter(({ players }) => players > 0).map(({ id, players }) => [id, players]))
 
-inModes(it)(["servers", "committed", "runners", "tabs"] as const)(
+inModes(it)(["peers", "committed", "runners", "tabs"] as const)(
   "the room list follows each client's choice, through a failover (%s)",
   (way) =>
     story(way, notebook(way === "committed" ? way : "tick"), null, async (running, world) => {

@@ -122,7 +122,7 @@ const botsReturn = (ordering: "tick" | "committed") =>
   })
 
 export const stories = {
-  "servers: closed tabs leave their seats to new ones": onServers("servers", closedTabs),
+  "servers: closed tabs leave their seats to new ones": onServers("peers", closedTabs),
   "runners: closed tabs leave their seats to new ones": onServers("runners", closedTabs),
   "committed: closed tabs leave their seats to new ones": onServers(
     "committed",
@@ -130,7 +130,7 @@ export const stories = {
     gameWith(["private views", "committed"])
   ),
   "servers: a match is offered for its lifetime, at its own address, until it is forgotten": onServers(
-    "servers",
+    "peers",
     async ({ browser, open, world }) => {
       const first = await open("Ada", { room: undefined, unlisted: true })
       first.close()
@@ -156,7 +156,7 @@ export const stories = {
       await assert.rejects(open(undefined, { resume: id }), { reason: "no-room" })
     }
   ),
-  "servers: a restored tab has the tokens that other tabs have chosen": onServers("servers", async ({ open }) => {
+  "servers: a restored tab has the tokens that other tabs have chosen": onServers("peers", async ({ open }) => {
     const storage = new WebStorage()
     for (const options of [{ storage, through: "A" }, { through: "B" }, { storage, through: "C" }]) {
       const room = await open("Ada", options).catch(({ message }) => assert.fail(`seat: ${message}`))
@@ -165,7 +165,7 @@ export const stories = {
     }
   }),
   "servers: a guest who has signed in continues in the same seat": onServers(
-    "servers",
+    "peers",
     async ({ browser, open, world }) => {
       const guest = await open("Guest", { token: "guest:1" })
       guest.close()

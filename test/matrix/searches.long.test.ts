@@ -1,6 +1,6 @@
 import { it } from "vitest"
 import { scenariosOf, stories } from "./searches/stories.ts"
 
-for (const { title, way } of (["servers", "committed", "committed runners"] as const).flatMap(scenariosOf)) {
+for (const { title, way } of (["peers", "committed", "committed runners"] as const).flatMap(scenariosOf)) {
   it(`${title}: ${way}`, () => stories[title](way))
 }

@@ -2,7 +2,7 @@
 import { edit, type Mutant } from "../mutation/Mutant.ts"
 import type { Scenario } from "./seats.ts"
 
-const on = (title: Scenario["title"]): Scenario => ({ way: "servers", title })
+const on = (title: Scenario["title"]): Scenario => ({ way: "peers", title })
 
 export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {

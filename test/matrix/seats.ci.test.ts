@@ -3,7 +3,7 @@ import { inModes } from "./inModes.ts"
 import { checkColumn } from "./returns.ts"
 import { stories } from "./seats.ts"
 
-inModes(describe)(["servers", "committed", "runners"] as const)("%s", (way) => {
+inModes(describe)(["peers", "committed", "runners"] as const)("%s", (way) => {
   it.each(
     [
       "a phone that wakes leaves the seat to the laptop",
@@ -17,13 +17,13 @@ inModes(describe)(["servers", "committed", "runners"] as const)("%s", (way) => {
   )("%s", (title) => stories[title](way))
 })
 
-inModes(it)(["servers", "runners", "tabs"] as const)(
+inModes(it)(["peers", "runners", "tabs"] as const)(
   "a deadline waits for a pause, until the allowance is spent: %s",
   (way) => stories["a deadline waits for a pause, until the allowance is spent"](way)
 )
 
-it("players who are away for 5 s return to what the docs say", () => checkColumn("servers", "For 5 s"))
+it("players who are away for 5 s return to what the docs say", () => checkColumn("peers", "For 5 s"))
 
-it("an unusable token is explained", () => stories["an unusable token is explained"]("servers"))
+it("an unusable token is explained", () => stories["an unusable token is explained"]("peers"))
 
 it("players stay present between slow ticks", () => stories["players stay present between slow ticks"]("runners"))

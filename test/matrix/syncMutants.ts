@@ -24,13 +24,13 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "syncing actions without a majority",
     edits: [unheld],
-    scenario: { way: "servers", title: "all lose power right after a move" },
+    scenario: { way: "peers", title: "all lose power right after a move" },
     caughtBy: /^lost:/
   },
   {
     lacks: "syncing effects without a majority",
     edits: [unheld],
-    scenario: { way: "servers", title: "all lose power right after a tick's effect" },
+    scenario: { way: "peers", title: "all lose power right after a tick's effect" },
     caughtBy: /^effect repeated:/
   },
   unsynced(
@@ -65,7 +65,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "waiting for a full disk",
     edits: [edit(journal, "mayPlayUnsaved ? \"unsaved\" : \"waits\"", "\"unsaved\"")],
-    scenario: { way: "servers", title: "a server with a full disk is stopped while a move waits" },
+    scenario: { way: "peers", title: "a server with a full disk is stopped while a move waits" },
     caughtBy: /^early:/
   },
   {
@@ -77,13 +77,13 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
         "Effect.suspend(() => {"
       )
     ],
-    scenario: { way: "servers", title: "a server with a full disk is stopped while a move waits" },
+    scenario: { way: "peers", title: "a server with a full disk is stopped while a move waits" },
     caughtBy: /^early:/
   },
   {
     lacks: "waiting for a hung disk",
     edits: [edit(journal, "isBehind && sync === \"off\" &&", "isBehind &&")],
-    scenario: { way: "servers", title: "the disk of the only server hangs" },
+    scenario: { way: "peers", title: "the disk of the only server hangs" },
     caughtBy: /^early:/
   },
   {

@@ -78,7 +78,7 @@ const waitsAndSaysSo = async (stage: Stage, fail: () => void, mend: () => void):
 }
 
 const troubledDisks = (fault: "fill" | "hang"): Listed => ({
-  ways: ["servers"],
+  ways: ["peers"],
   nodes: ["A"],
   tell: async (stage, diskOf) => {
     const { nodes } = stage.running
@@ -120,7 +120,7 @@ const table = {
   },
 
   "a host without followers loses power right after a move": {
-    ways: ["servers", "broker"],
+    ways: ["peers", "broker"],
     tell: async (stage) => {
       const { ledger, running } = stage
       running.kill(...(await rolesIn(stage)).slice(1))
@@ -133,7 +133,7 @@ const table = {
   },
 
   "all lose power right after a move": {
-    ways: ["servers", "broker", "quorum", "Raft", "runners"],
+    ways: ["peers", "broker", "quorum", "Raft", "runners"],
     tell: async (stage) => {
       await burst(stage)
       await blackout(stage)
@@ -141,7 +141,7 @@ const table = {
   },
 
   "all lose power right after a tick's effect": {
-    ways: ["servers", "Raft", "runners"],
+    ways: ["peers", "Raft", "runners"],
     rules: {
       tickRate: 60,
       step: (state: State, _: unknown, ctx: Context) => {
@@ -163,10 +163,10 @@ const table = {
 
   "the disk of the only server fills up": troubledDisks("fill"),
   "the disk of the only server hangs": troubledDisks("hang"),
-  "the disks of all servers fill up": { ...troubledDisks("fill"), ways: ["servers", "Raft"], nodes: servers },
+  "the disks of all servers fill up": { ...troubledDisks("fill"), ways: ["peers", "Raft"], nodes: servers },
 
   "a server with a full disk is stopped while a move waits": {
-    ways: ["servers"],
+    ways: ["peers"],
     nodes: ["A"],
     tell: async (stage, diskOf) => {
       await burst(stage)
@@ -180,7 +180,7 @@ const table = {
   },
 
   "a host whose journal fails hands over, and its players move": {
-    ways: ["servers", "quorum", "Raft"],
+    ways: ["peers", "quorum", "Raft"],
     tell: async (stage, diskOf, substitutes) => {
       const { ledger, running, world } = stage
       const host = await running.host()
@@ -198,7 +198,7 @@ const table = {
   },
 
   "a slow sync delays only the room that has a move in it": {
-    ways: ["servers", "Raft"],
+    ways: ["peers", "Raft"],
     rules: countingTicks,
     tell: async (stage, diskOf, substitutes) => {
       const { running, world } = stage

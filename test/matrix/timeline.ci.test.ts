@@ -179,7 +179,7 @@ describe("a dev server of a committed game", () => {
   }
 })
 
-inModes(describe)(["servers", "runners", "committed"] as const)("a failure on %s", (way) => {
+inModes(describe)(["peers", "runners", "committed"] as const)("a failure on %s", (way) => {
   it("is inspected there, and opened, fixed and played on at a dev server", async () => {
     let file = ""
     const game = way === "committed" ? committedNotes : notes

@@ -10,7 +10,7 @@ const rules: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "one history for a name across versions",
     edits: [edit("core/host/RulesId.ts", "Math.min(version, ...Object.keys(migrations).map(Number))", "version")],
-    scenario: { way: "servers", kind: "killed" },
+    scenario: { way: "peers", kind: "killed" },
     caughtBy: /^lost:/
   },
   {

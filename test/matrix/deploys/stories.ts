@@ -57,7 +57,7 @@ const lastRunner = (how: "stop" | "kill"): Told =>
   })
 
 export const stories = {
-  "a follower that doubts its host still gets a suspended room": told("servers", {}, async (stage) => {
+  "a follower that doubts its host still gets a suspended room": told("peers", {}, async (stage) => {
     const { install, running, world } = stage
     await (await running.join("Ada")).moves.play!({ move: "old" })
     const host = await running.host()
@@ -106,7 +106,7 @@ export const stories = {
     for (const room of rooms) assert.equal(stateOf(await running.join(room)).deadlines.length, 1)
   }),
 
-  "a page that closes just after a rollback reports it": told("servers", {}, async ({ running, world }) => {
+  "a page that closes just after a rollback reports it": told("peers", {}, async ({ running, world }) => {
     const host = await running.host("main")
     const ada = await running.join("Ada", { through: host })
     let notices = 0

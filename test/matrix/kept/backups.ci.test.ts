@@ -34,8 +34,8 @@ slow(
   inModes(it)<[Way, Way, Definition]>([
     ["Raft", "runners", lasting],
     ["runners", "Raft", lasting],
-    ["runners", "servers", {}],
-    ["servers", "runners", { ...lasting, version: 2 }]
+    ["runners", "peers", {}],
+    ["peers", "runners", { ...lasting, version: 2 }]
   ])
 )("rooms move from %s to %s", async (from, to, rules) => {
   const storages = { Ada: browser(), Bo: browser() }
@@ -132,7 +132,7 @@ it("a backup that will not fit is refused", () =>
     assert.deepEqual([await check(running, []), await check(running, [], { rooms: 100_000 })], ["fits", "limit"])
   }))
 
-inModes(it)(["servers", "runners"] as const)("a restore never replaces another match (%s)", async (way) => {
+inModes(it)(["peers", "runners"] as const)("a restore never replaces another match (%s)", async (way) => {
   let rooms: ReadonlyArray<string> = []
   await story(way, gameOf(way), null, async (running) => {
     await play(running, "Ada", "table", "saved")
@@ -170,7 +170,7 @@ it("a snapshot closes by itself if its command has gone", () =>
     assert.match(await rooms().then(() => "read", String), /a minute without a request/)
   }, { nodes: ["A", "gateway 1"] }))
 
-inModes(it)(["servers", "Raft", "runners"] as const)(
+inModes(it)(["peers", "Raft", "runners"] as const)(
   "backups share an origin until the disks are lost (%s)",
   (way) =>
     story(way, gameOf(way), null, async (running) => {

@@ -16,7 +16,7 @@ it.each([["has gone", true], ["stays", true], ["has gone", false]] as const)(
       disks.push(this)
       return identity.call(this, node)
     })
-    return story("servers", gameOf("servers", { lifetime: { roomMs: 600_000 } }), null, async (running, world) => {
+    return story("peers", gameOf("peers", { lifetime: { roomMs: 600_000 } }), null, async (running, world) => {
       const before = hasRoom ? (await play(running, "Ada", "table", "saved")).moves : []
       await running.stop("A")
       const copies = running.disks("A").map(copyOf)

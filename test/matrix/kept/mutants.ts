@@ -7,7 +7,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "comparing a repeated batch with its receipt",
     edits: [edit("core/room/Actions.ts", "receipt.digest === (batch.digest ?? digestOf(batch))", "true")],
     scenario: {
-      way: "servers",
+      way: "peers",
       title: "a restarted client's used batch number is refused, also after a failover and a restart"
     },
     caughtBy: /^truthful/
@@ -15,7 +15,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "noticing that rules with the same id have dropped prediction",
     edits: [edit("games/Change.ts", " || needsSecret(game, old)", "")],
-    scenario: { way: "servers", title: "rules that drop prediction get a new secret" },
+    scenario: { way: "peers", title: "rules that drop prediction get a new secret" },
     caughtBy: /^hidden/
   },
   {
@@ -27,7 +27,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "backing up a peer's matches of other versions",
     edits: [edit("layers/peer/port/OperatorCommands.ts", "rooms.filter(isSetAside)", "[]")],
-    scenario: { way: "servers", title: "a backup holds the matches of an earlier version" },
+    scenario: { way: "peers", title: "a backup holds the matches of an earlier version" },
     caughtBy: /^saved/
   },
   {

@@ -8,7 +8,7 @@ import { asServers, gameOf, play, refusal, replaceAll } from "./stage.ts"
 const lifetime = { roomMs: 60_000 }
 
 inModes(describe)(
-  [["servers", "table", 8_000], ["Raft", "table", 0], ["servers", "main", 0], ["runners", "table", 8_000]] as const
+  [["peers", "table", 8_000], ["Raft", "table", 0], ["peers", "main", 0], ["runners", "table", 8_000]] as const
 )("%s, in room %s after %i ms", (way, room, idleMs) => {
   const forgetful = gameOf(way, { lifetime, version: 2, migrations: {} })
   const told = (tell: Parameters<typeof story>[3]) => () =>

@@ -37,7 +37,7 @@ const Auction = game({
 
 inModes(it)<[Way, number, ReadonlyArray<string>]>([
   ["runners", 10 * day, ["dated", "sold"]],
-  ["servers", 10 * day, ["dated", "sold"]],
+  ["peers", 10 * day, ["dated", "sold"]],
   ["runners", 0, []]
 ])("%s: %i ms after its backup, only keepsDate timers run at once", async (way, ageMs, atOnce) => {
   let rooms: ReadonlyArray<string> = []

@@ -14,7 +14,7 @@ const options = { release: asServers }
 const closedRooms = async (running: Running): Promise<string> =>
   (await Promise.all(running.nodes.map((node) => running.status(node)))).map((one) => one.closedRooms ?? "").join("")
 
-slow(inModes(it)([["servers", false], ["Raft", false], ["Raft", true], ["runners", true]] as const))(
+slow(inModes(it)([["peers", false], ["Raft", false], ["Raft", true], ["runners", true]] as const))(
   "an older build keeps newer rooms closed, and serves the rest (%s, asleep: %s)",
   (way, sleeps) => {
     const rules = sleeps ? { lifetime: { roomMs: 45_000, seatMs: 40_000 } } : {}

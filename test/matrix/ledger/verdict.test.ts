@@ -97,7 +97,7 @@ it.each<[string, Steps, string]>([
 ])("judges %s", (_, steps, kinds) => assert.equal(kindsOf("Raft", steps), kinds))
 
 describe("even with a notice, only some modes may lose a move", () => {
-  const withoutMajority: Array<Way> = ["LAN", "servers", "broker"]
+  const withoutMajority: Array<Way> = ["LAN", "peers", "broker"]
   const voters: Array<Way> = ["quorum", "Raft", "committed", "committed tabs"]
 
   it.each<[string, Steps, ReadonlyArray<Way>]>([

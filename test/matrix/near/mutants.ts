@@ -2,7 +2,7 @@
 import { edit, type Mutant } from "../../mutation/Mutant.ts"
 import type { Scenario } from "./stories.ts"
 
-const respawn: Scenario = { way: "servers", title: "nothing glides after a respawn or a change of seat" }
+const respawn: Scenario = { way: "peers", title: "nothing glides after a respawn or a change of seat" }
 
 export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
@@ -20,13 +20,13 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "predicting only during play",
     edits: [edit("core/client/smoothing/PrivateMotion.ts", "view.match?.stage ?? ", "")],
-    scenario: { way: "servers", title: "nobody is predicted to move before the match begins" },
+    scenario: { way: "peers", title: "nobody is predicted to move before the match begins" },
     caughtBy: /^early/
   },
   {
     lacks: "checking an index after its rule has returned",
     edits: [edit("core/room/Applying.ts", "ruleReturns.count++", "")],
-    scenario: { way: "servers", title: "views see what step has moved in place after a search" },
+    scenario: { way: "peers", title: "views see what step has moved in place after a search" },
     caughtBy: /^range/
   }
 ]

@@ -3,7 +3,7 @@ import { prepare } from "../../../../src/entries/games.ts"
 import { atRink, frameMs, settleMs, stridesOf } from "./rinks.ts"
 import { Skaters, skatersWith, speed, type State, step, track, view as viewOf } from "./skaters.ts"
 
-describe.each(["servers", "runners", "tabs"] as const)("at 200 ms, with %s", (shape) => {
+describe.each(["peers", "runners", "tabs"] as const)("at 200 ms, with %s", (shape) => {
   it("draws a player's move in the next frame, and ends with the same exact state for everyone", () =>
     atRink(shape, Skaters, async ({ join, world }) => {
       const [ada, bo, eve] = [await join(), await join(), await join({ spectate: true })]
@@ -71,7 +71,7 @@ const counting = () => {
 
 describe("prediction", () => {
   it("computes each tick once while its own inputs land on their ticks", () =>
-    atRink("servers", Skaters, async ({ join, world }) => {
+    atRink("peers", Skaters, async ({ join, world }) => {
       const { counts, game } = counting()
       const { frames, room } = await join({ game })
       await world.sleep(settleMs)
@@ -86,7 +86,7 @@ describe("prediction", () => {
     }))
 
   it("shows an input after the input delay", () =>
-    atRink("servers", skatersWith({ prediction: { inputDelayTicks: 4 } }), async ({ join, world }) => {
+    atRink("peers", skatersWith({ prediction: { inputDelayTicks: 4 } }), async ({ join, world }) => {
       // The node enforces the delay by the round trip of its own probes, which `simulateNetwork` does not slow down.
       const { frames, room, seat } = await join({ delay: 0 })
       await world.sleep(settleMs)
@@ -105,7 +105,7 @@ describe("prediction", () => {
         if (state.flag !== null) ctx.end({ winner: state.flag })
       }
     })
-    return atRink("servers", race, async ({ join, world }) => {
+    return atRink("peers", race, async ({ join, world }) => {
       const { frames, room } = await join({ track: (seen) => seen === null ? {} : track(seen) })
       await world.sleep(settleMs)
       room.setReady()
@@ -127,7 +127,7 @@ describe("prediction", () => {
       }
     })
     const warn = vi.spyOn(console, "warn").mockImplementation(() => {})
-    return atRink("servers", game, async ({ join, world }) => {
+    return atRink("peers", game, async ({ join, world }) => {
       const [ada, bo] = [await join({ delay: 0 }), await join()]
       await world.sleep(settleMs)
       ada.room.setInput(-1)
@@ -159,7 +159,7 @@ describe("prediction", () => {
   })
 
   it("is absent from the frames of a game without the option", () =>
-    atRink("servers", skatersWith({ prediction: false }), async ({ join }) => {
+    atRink("peers", skatersWith({ prediction: false }), async ({ join }) => {
       assert.isUndefined((await join()).room.frame().prediction)
     }))
 })

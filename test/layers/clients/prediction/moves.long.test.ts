@@ -13,7 +13,7 @@ const listen = ({ room }: Skater, predicted = true) => {
   return heard
 }
 
-describe.each(["servers", "runners", "tabs"] as const)("with %s", (shape) => {
+describe.each(["peers", "runners", "tabs"] as const)("with %s", (shape) => {
   it("shows an action at once and only once, and takes back one that the host refuses", () =>
     atRink(shape, Skaters, async ({ join, world }) => {
       const [ada, bo] = [await join({ delay: 0 }), await join({ jitter: 30 })]
@@ -74,7 +74,7 @@ describe.each(["servers", "runners", "tabs"] as const)("with %s", (shape) => {
 })
 
 it("cancels an event that another player has prevented", () =>
-  atRink("servers", Skaters, async ({ join, world }) => {
+  atRink("peers", Skaters, async ({ join, world }) => {
     const [ada, bo] = [await join({ delay: 0 }), await join()]
     const heard = listen(bo)
     await world.sleep(settleMs)
@@ -87,7 +87,7 @@ it("cancels an event that another player has prevented", () =>
   }))
 
 it("keeps a player's inputs in the picture while an action's result is uncertain", () =>
-  atRink("servers", Skaters, async ({ join, world }) => {
+  atRink("peers", Skaters, async ({ join, world }) => {
     const [ada, bo] = [await join({ delay: 0 }), await join()]
     const heard = listen(bo)
     await world.sleep(settleMs)
@@ -110,7 +110,7 @@ it("keeps a player's inputs in the picture while an action's result is uncertain
 it.each([true, false])(
   "gives confirmed events to an app that draws no frames, with prediction: %s",
   (prediction) =>
-    atRink("servers", skatersWith({ prediction }), async ({ join, world }) => {
+    atRink("peers", skatersWith({ prediction }), async ({ join, world }) => {
       const ada = await join({ draws: false })
       const heard = listen(ada)
       await ada.room.moves.buy()

@@ -52,10 +52,10 @@ const rinkOf = (
 /** The input clock follows the median of the pings, so it needs this long to learn a new delay. */
 export const settleMs = 6_000
 
-export const atRink = (engine: "servers" | "runners" | "tabs", game: AnyGame, tell: (rink: Rink) => Promise<void>) => {
+export const atRink = (engine: "peers" | "runners" | "tabs", game: AnyGame, tell: (rink: Rink) => Promise<void>) => {
   if (engine !== "tabs") {
     return withGuests(
-      engine === "servers" ? "Raft" : engine,
+      engine === "peers" ? "Raft" : engine,
       game,
       null,
       async ({ entrances, join, running }, world) => {

@@ -7,7 +7,7 @@ import { type Notes, scribbling } from "./notebook.ts"
 it.each(
   [
     ["a mesh", "tick", { nodes: 3 }],
-    ["servers", "tick", { nodes: 3, players: 2, transport: "udp", quorum: true }],
+    ["peers", "tick", { nodes: 3, players: 2, transport: "udp", quorum: true }],
     ["a committed game", "committed", { nodes: 3 }]
   ] as const
 )("no action is repeated or reordered on %s", (_, ordering, shape) => {

@@ -24,7 +24,7 @@ const isStored = (directory: string, text: string): boolean => {
   })
 }
 
-test.each(["servers", "runners"] as const)("%s: nothing without a token, and no token anywhere", async (shape) => {
+test.each(["peers", "runners"] as const)("%s: nothing without a token, and no token anywhere", async (shape) => {
   const cluster = await deploy(shape)
   const traffic: Array<Buffer> = []
   let opened: ConstructorParameters<typeof WebSocket> | undefined

@@ -50,7 +50,7 @@ export const statusOf = (node: RealNode) =>
     signal: AbortSignal.timeout(2_000)
   }).then((response) => response.json(), () => null)
 
-export const deploy = async (shape: "servers" | "runners", env: Record<string, string> = {}) => {
+export const deploy = async (shape: "peers" | "runners", env: Record<string, string> = {}) => {
   const [project, lan] = [projectWith({ "game.mjs": game, "server.mjs": server }, "pg"), new Lan()]
   const files = ["--game", join(project, "game.mjs"), "--server", join(project, "server.mjs")]
   const addresses = [1, 2, 3].map(() => lan.nextAddress())
@@ -74,7 +74,7 @@ export const deploy = async (shape: "servers" | "runners", env: Record<string, s
       : start(address, "runner", "--storage", database.url)
   const hosts = await Promise.all(addresses.map(startHost))
   const peers = addresses.flatMap((address) => ["--peer", address])
-  const doors = shape === "servers"
+  const doors = shape === "peers"
     ? hosts
     : await Promise.all([1, 2].map(() => start(lan.nextAddress(), "gateway", "--storage", database!.url, ...peers)))
   const ready = () =>

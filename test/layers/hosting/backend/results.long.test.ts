@@ -6,7 +6,7 @@ import { play } from "./results.ts"
 
 const rounds = soaked(2, 10)
 
-describe.skipIf(!hasPostgres).each(["servers", "runners"] as const)("%s (skipped without PostgreSQL)", (shape) => {
+describe.skipIf(!hasPostgres).each(["peers", "runners"] as const)("%s (skipped without PostgreSQL)", (shape) => {
   test("store every result once, despite kills and failures", async () => {
     const { calls, results } = await play(shape, rounds, true)
     assert.equal(results, 20 * rounds)

@@ -14,7 +14,7 @@ const until = (room: Room, isDone: () => boolean) =>
   })
 
 /** Each of the 20 rooms plays `rounds` matches. With faults, a process is killed whenever half of the rooms finish one. */
-export const play = async (shape: "servers" | "runners", rounds: number, hasFaults: boolean) => {
+export const play = async (shape: "peers" | "runners", rounds: number, hasFaults: boolean) => {
   const { url } = await postgres()
   const sql = await session(url)
   await sql("CREATE TABLE calls (key text); CREATE TABLE results (key text PRIMARY KEY, room text, result jsonb)")
@@ -42,7 +42,7 @@ export const play = async (shape: "servers" | "runners", rounds: number, hasFaul
   }
   let killed = 0
   const kill = async (statuses: ReadonlyArray<Status>) => {
-    const at = shape === "servers" ? statuses.findIndex(({ role }) => role === "host") : killed % 3
+    const at = shape === "peers" ? statuses.findIndex(({ role }) => role === "host") : killed % 3
     await sleep(10 + 37 * killed++ % 150)
     await cluster.hosts[at]!.kill()
     await cluster.restart(at)

@@ -16,7 +16,7 @@ import { promise } from "../../tab/evenings/World.ts"
 import { advance } from "./cluster.ts"
 import { tallyAt, tallyOf } from "./tally.ts"
 
-const ways = { bully: "servers", quorum: "quorum", raft: "Raft" } as const
+const ways = { bully: "peers", quorum: "quorum", raft: "Raft" } as const
 export const [v1, v2, v3] = [tallyOf(), tallyAt(2), tallyAt(3)]
 
 /** A player's machine, whose disk outlives its node. */

@@ -11,7 +11,7 @@ import * as Matrix from "../../../matrix/ways.ts"
 import { promise, type World } from "../../tab/evenings/World.ts"
 import { dayMs, type Post, post } from "./post.ts"
 
-const ways = { bully: "servers", quorum: "quorum", raft: "Raft" } as const
+const ways = { bully: "peers", quorum: "quorum", raft: "Raft" } as const
 
 export type Mode = keyof typeof ways
 

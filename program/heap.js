@@ -7,8 +7,6 @@ import { getHeapSpaceStatistics, getHeapStatistics, setFlagsFromString } from "n
 import { runInNewContext } from "node:vm"
 import { setFlag } from "./v8.js"
 
-/** The code cache is written before then, because it is valid only with the flags that a process starts with. */
-const startMs = 400
 /** With more collections than this, the young generation may double. */
 const perSecondMax = 10
 /** How much the old generation may grow between two collections. The maximum is V8's own. */
@@ -94,7 +92,8 @@ const loadDetector = () => {
   }
 }
 
-const watch = () => {
+/** Call it once the program is loaded. It changes flags, after which V8 rejects the code in the compile cache. */
+export const sizeHeapByLoad = () => {
   compactWhenIdle()
   const detectLoad = loadDetector()
   const afterYoung = youngSizer()
@@ -116,9 +115,6 @@ const watch = () => {
  */
 export const startEfficiently = () => {
   setFlag("--efficiency-mode")
-  // The first collection comes before `watch`, and would let the garbage of a busy server grow to three times its live data.
+  // The first collection comes before `sizeHeapByLoad`, and would let the garbage of a busy server grow to three times its live data.
   setFlag(`--heap-growing-percent=${percentMin}`)
 }
-
-/** Call it once the program is loaded. */
-export const sizeHeapByLoad = () => void setTimeout(watch, startMs).unref()

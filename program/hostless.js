@@ -4,9 +4,7 @@ import "./oldNode.js"
 import { existsSync } from "node:fs"
 // The default export, because on an old Node a missing named export fails before the version check can run.
 import module from "node:module"
-import { basename, dirname, join } from "node:path"
-import { fileURLToPath } from "node:url"
-import { runCached } from "./codeCache.js"
+import { fileURLToPath, pathToFileURL } from "node:url"
 import { sizeHeapByLoad, startEfficiently } from "./heap.js"
 import { gameFile, problemWith, withGameInPlace } from "./own.js"
 import { runStudy, studyOf } from "./studies.js"
@@ -19,24 +17,12 @@ const args = withGameInPlace(process.argv.slice(2))
 process.argv = [...process.argv.slice(0, 2), ...args]
 const isServer = ["serve", "runner", "gateway"].includes(args[0] ?? "")
 const isOverview = args.length === 0 || (args.length === 1 && ["--help", "-h", "--version"].includes(args[0] ?? ""))
-/** Cached code starts faster and spares the parser's 30 MB, but has no source map. */
-const isCached = (args[0] === "play" || isServer) && !process.sourceMapsEnabled
-
-const waitingChunks = new Set(["builtIn", "node", "peer", "server"])
-
-/** Runs one of the program's chunks from the code cache, unless it is another file or has run. @param {string} directory @param {string} chunk */
-const runChunk = (directory, chunk) => {
-  const file = join(directory, `${chunk}.cjs`)
-  if (!waitingChunks.delete(chunk) || file in module.createRequire(file).cache) return
-  // A cache holds the functions that have run, and a server runs others than a player's node.
-  const name = `${isServer ? "serve" : "play"}-${chunk}-${process.version}-${process.arch}`
-  const cacheFile = join(directory, `../../.cache/${name}.bin`)
-  runCached(file, cacheFile, isServer, (path) => runChunk(directory, basename(path, ".cjs")))
-}
+/** A command loads its modules on demand, and has usually done so by then. */
+const loadedAfterMs = 2_000
 
 /** @param {string | null} own the file of the user's own game, if the command line names one */
 const runProgram = async (own) => {
-  const entry = `dist/program/${isOverview ? "help.cjs" : own === null ? "main.cjs" : "own.cjs"}`
+  const entry = `dist/program/${isOverview ? "help.js" : own === null ? "main.js" : "own.js"}`
   // `hostless-cli` has dist/ next to this file; a checkout and the `hostless` package have it one level up.
   const main = existsSync(at(entry)) ? at(entry) : at(`../${entry}`)
   const build = at("../scripts/build.js")
@@ -58,12 +44,15 @@ const runProgram = async (own) => {
     console.error(problem)
     process.exitCode = 1
   } else {
-    // By default, `serve` runs a built-in game among peers. If its options choose otherwise, it loads the other chunk too.
-    const isPeer = args[0] === "play" || (args[0] === "serve" && own === null)
+    // By default, `serve` runs a built-in game among peers.
+    const isPeer = args[0] === "serve" && own === null
     if (isServer && !isPeer) startEfficiently()
-    for (const chunk of isCached ? ["node", isPeer ? "peer" : "server"] : []) runChunk(dirname(main), chunk)
-    module.createRequire(main)(main)
-    if (isServer) sizeHeapByLoad()
+    // After the flags, because V8 accepts cached code only with the flags that it was compiled with.
+    module.enableCompileCache()
+    await import(pathToFileURL(main).href)
+    // Node would write the cache at exit, which a killed node never reaches.
+    setTimeout(module.flushCompileCache, loadedAfterMs).unref()
+    if (isServer) setTimeout(sizeHeapByLoad, loadedAfterMs).unref()
   }
 }
 

@@ -40,5 +40,3 @@ setFlag("--no-parallel-scavenge")
 setFlag("--no-allocation-site-pretenuring")
 // The failover code is compiled in advance and rarely runs, so V8 must not discard its bytecode.
 setFlag("--no-flush-bytecode")
-// A cached bundle's top level runs once, but is long enough for V8 to compile it to 3 MB of machine code afterwards.
-setFlag("--sparkplug-filter=-bundleBody")

@@ -23,7 +23,7 @@ const tab =
   /^dist\/tab\/(?:(?:ex|im)ports\.json|licences\.md|loading\.js|shell\.css|(?:node|qr|script)\/[\w-]+\.js|pictures\/[\w-]+\.(?:jpg|png))$/
 const commonjs = /^dist\/commonjs\/(?:[\w.-]+\.cjs|licences\.md)$/
 const program =
-  /^dist\/program\/(?:sqliteThreadMain\.js|(?:builtIn|compiler|games|help|main|node|own|peer|server|simulation)\.cjs|overview\.json|[\w.-]+-[\w-]{8}\.c?js|licences\.md)$/
+  /^dist\/program\/(?:(?:compiler|games|help|main|own|simulation|sqliteThreadMain)\.js|overview\.json|[\w.-]+-[\w-]{8}\.js|licences\.md)$/
 
 /**
  * A file belongs in a package if git tracks it or its source, or if it is part of a bundle.

@@ -1,6 +1,6 @@
 /** Measures the checkout and its build. Downloads are gzipped, because every static host offers that. */
 import { execFileSync, execSync } from "node:child_process"
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync } from "node:fs"
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { gzipSync } from "node:zlib"
@@ -63,7 +63,7 @@ export const measure = async () => {
   const lines = textsIn(join(root, "src"), /\.(?:[jt]sx?|css|html)$/).map((text) => text.split("\n").length - 1)
   return {
     "package, unpacked bytes": packed.unpackedSize,
-    "program's main chunk, bytes": statSync(join(root, "dist/program/node.cjs")).size,
+    "program, bytes": sum(textsIn(join(root, "dist/program"), /\.js$/).map((text) => Buffer.byteLength(text))),
     "client with the arena's rules, gzipped bytes": gzippedBytes((await bundleClient()).map(({ code }) => code)),
     ...measureSites(),
     "src, lines": sum(lines),

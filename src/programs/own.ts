@@ -15,6 +15,10 @@ CommandLine.runHostless({
   rehearse: async () => (await import("./host/Rehearse.ts")).command,
   replay: async () => (await import("./look/Replay.ts")).command,
   runner: async () => (await import("./cluster/Cluster.ts")).runner,
-  serve: async () => (await import("./host/Serve.ts")).commandOf(OwnGame.option),
+  serve: async () => {
+    // An image fills the compile cache with `--help`, which would not load the server otherwise.
+    await import("./cluster/Running.ts")
+    return (await import("./host/Serve.ts")).commandOf(OwnGame.option)
+  },
   simulate: async () => (await import("./measure/Simulate.ts")).commandOf(OwnGame.option)
 })

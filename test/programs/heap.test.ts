@@ -8,12 +8,11 @@ const heap = new URL("../../program/heap.js", import.meta.url).href
 /** The size of the young generation in MiB after a process has allocated about 100 MB, at this rate by its own clock. */
 const youngAfter = async (megabytesPerSecond: number, flags: ReadonlyArray<string> = [], NODE_OPTIONS = "") => {
   const script = `import { sizeHeapByLoad } from ${JSON.stringify(heap)}
-    import { setImmediate, setTimeout } from "node:timers/promises"
+    import { setImmediate } from "node:timers/promises"
     import { getHeapSpaceStatistics } from "node:v8"
     let nowMs = 0
     performance.now = () => nowMs
     sizeHeapByLoad()
-    await setTimeout(500)
     globalThis.kept = []
     for (let turn = 0; turn < 1_000; turn++) {
       kept[turn % 100] = new Array(12_500).fill(turn)
@@ -64,7 +63,6 @@ test("a server leaves V8's efficiency mode once it has work", async () => {
     const flags = []
     v8.setFlagsFromString = (flag) => flags.push(flag)
     process.getBuiltinModule("node:module").syncBuiltinESMExports()
-    await setTimeout(500)
     let cpuMs = process.cpuUsage().user / 1_000
     let nowMs = performance.now()
     process.cpuUsage = () => ({ user: cpuMs * 1_000, system: 0 })

@@ -18,7 +18,8 @@ COPY --from=build /app/dist-node dist-node
 COPY start-server.js ./
 ENV NODE_ENV=production PORT=8080 XDG_STATE_HOME=/app/data
 # Compiles hostless now, which saves time and memory at every start. The server cannot write to the image.
-RUN node start-server.js --help > /dev/null
+ENV NODE_COMPILE_CACHE=compile-cache NODE_COMPILE_CACHE_PORTABLE=1
+RUN node start-server.js --help > /dev/null && chmod -R a+rX compile-cache
 USER 1000:1000
 EXPOSE 8080
 # Not npm: it would exit at SIGTERM, and end the container before the server has handed its rooms over.

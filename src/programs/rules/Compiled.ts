@@ -23,7 +23,7 @@ export interface Compiled {
   readonly sources?: ReadonlyArray<string>
 }
 
-const compiler = fileURLToPath(new URL("./compiler.cjs", import.meta.url))
+const compiler = fileURLToPath(new URL("./compiler.js", import.meta.url))
 
 const compile = async (file: string, role: Role): Promise<CompileCache.Compilation> => {
   // Standard output may be a command's result, so whatever the config prints goes to standard error.

@@ -28,7 +28,7 @@ export const provide = (file: string): void => {
   if (isProvided) return
   isProvided = true
   const libraries = {
-    "hostless/games": { part: gamesApi, whole: () => module.createRequire(import.meta.url)("./games.cjs") },
+    "hostless/games": { part: gamesApi, whole: () => module.createRequire(import.meta.url)("./games.js") },
     ...!hasOtherEffect(file) &&
       { effect: { part: effect, whole: null }, "effect/Schema": { part: null, whole: () => Schema } }
   }

@@ -211,7 +211,7 @@ for (const layer of [BrokerAmqp.layer(url), BrokerNats.layer(url), BrokerSession
       expect(names).toContain(path.slice(2).replace(/\.js$/, ".d.ts"))
     }
     const strangers = names.filter((name) =>
-      !/^(?:package\.json|(?:README|CHANGELOG|CONTRIBUTING|SECURITY|bench\/README)\.md|llms\.txt|docs\/.*|LICENSE|NOTICE\.md|dist\/.*\.d\.ts|dist\/.*\.js|dist\/(?:web|lab|inspector)\/.*|dist\/(?:program|commonjs)\/(?:.*\.cjs|overview\.json|licences\.md)|dist\/tab\/.*|bin\/hostless\.js|scripts\/prepare\.js|clients\/python\/(?:.*\.py|pyproject\.toml|hostless\/py\.typed)|program\/.*)$/
+      !/^(?:package\.json|(?:README|CHANGELOG|CONTRIBUTING|SECURITY|bench\/README)\.md|llms\.txt|docs\/.*|LICENSE|NOTICE\.md|dist\/.*\.d\.ts|dist\/.*\.js|dist\/(?:web|lab|inspector)\/.*|dist\/commonjs\/.*\.cjs|dist\/program\/overview\.json|dist\/(?:program|commonjs)\/licences\.md|dist\/tab\/.*|bin\/hostless\.js|scripts\/prepare\.js|clients\/python\/(?:.*\.py|pyproject\.toml|hostless\/py\.typed)|program\/.*)$/
         .test(name)
     )
     assert.deepEqual(strangers, [])

@@ -81,5 +81,5 @@ test("it plays a user's game with only that project's Effect and library", async
   assert.deepEqual(names.filter((name) => /fiberRuntime|[/]effect-/.test(name)), [
     "dist/esm/internal/fiberRuntime.js"
   ])
-  assert.deepEqual(names.filter((name) => /LanNode|program[/]main/.test(name)), ["dist/layers/node/LanNode.js"])
+  assert.deepEqual(names.filter((name) => /LanNode\.js|program[/]main/.test(name)), ["dist/layers/node/LanNode.js"])
 })

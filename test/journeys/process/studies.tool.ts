@@ -86,8 +86,8 @@ describe("the hostless command", () => {
 
   test("loads a command's code for that command only", async () => {
     const loads = async (command: string, source: string): Promise<boolean> => {
-      const { stderr } = await run([command, "--help"], { NODE_DEBUG: "module" })
-      return [...new Set(stderr.match(/(?<=load ")[^"]*\/dist\/program\/[\w-]+\.cjs/g))].some((file) =>
+      const { stderr } = await run([command, "--help"], { NODE_DEBUG: "esm" })
+      return [...new Set(stderr.match(/(?<=file:\/\/)\S*\/dist\/program\/[\w.-]+\.js/g))].some((file) =>
         existsSync(`${file}.map`) && readFileSync(`${file}.map`, "utf8").includes(source)
       )
     }

@@ -6,9 +6,12 @@
  */
 import * as Dgram from "node:dgram"
 import type { EventEmitter } from "node:events"
-import * as Http from "node:http"
+import type * as Http from "node:http"
 import * as Net from "node:net"
 import { report } from "./HandlerErrors.ts"
+
+/** An `import` would evaluate the module's lazy exports, which load Node's WebSocket client and TLS. */
+const http = process.getBuiltinModule("node:http")
 
 interface Closable {
   readonly destroy: (error: Error) => unknown
@@ -119,7 +122,7 @@ const lookOnlyWhileConnected = (server: Http.Server & { connectionsCheckingInter
 
 /** An HTTP server that silently closes connections that are too slow or do not speak HTTP. */
 export const httpServer = (answer: Http.RequestListener): Http.Server => {
-  const server = guarded(Http.createServer({ headersTimeout: headersMs, requestTimeout: requestMs }, answer))
+  const server = guarded(http.createServer({ headersTimeout: headersMs, requestTimeout: requestMs }, answer))
   lookOnlyWhileConnected(server)
   server.timeout = stuckMs
   server.prependListener("request", callBackOnClose).prependListener("request", waitForAnswer)
@@ -127,13 +130,13 @@ export const httpServer = (answer: Http.RequestListener): Http.Server => {
 }
 
 export const httpRequest = (url: string, options: Http.RequestOptions): Http.ClientRequest =>
-  guarded(Http.request(url, options))
+  guarded(http.request(url, options))
 
 /** The scheme of somebody else's server, or null if it is not a server of `node:http` or `node:https`. */
 export const schemeOf = (server: unknown): "http" | "https" | null =>
   server instanceof process.getBuiltinModule("node:https").Server
     ? "https"
-    : server instanceof Http.Server
+    : server instanceof http.Server
     ? "http"
     : null
 

@@ -11,7 +11,7 @@ export interface Worker {
 }
 
 /** The worker script is built next to the main program. */
-const built = fileURLToPath(new URL("./simulation.cjs", import.meta.url))
+const built = fileURLToPath(new URL("./simulation.js", import.meta.url))
 /**
  * A simulation creates a lot of short-lived garbage. With the default settings, the old generation grows to gigabytes
  * before it is collected.

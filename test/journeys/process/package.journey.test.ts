@@ -1,6 +1,6 @@
 /** The package as users get it: packed, installed into a project, then type-checked and run with the docs' examples. */
 import { strict as assert } from "node:assert"
-import { readdirSync, readFileSync, writeFileSync } from "node:fs"
+import { globSync, readdirSync, readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { beforeAll, describe, expect, onTestFinished, test } from "vitest"
 import { WebSocket } from "ws"
@@ -211,9 +211,20 @@ for (const layer of [BrokerAmqp.layer(url), BrokerNats.layer(url), BrokerSession
       expect(names).toContain(path.slice(2).replace(/\.js$/, ".d.ts"))
     }
     const strangers = names.filter((name) =>
-      !/^(?:package\.json|(?:README|CHANGELOG|CONTRIBUTING|SECURITY|bench\/README)\.md|llms\.txt|docs\/.*|LICENSE|NOTICE\.md|dist\/.*\.d\.ts|dist\/.*\.js|dist\/(?:web|lab|inspector)\/.*|dist\/commonjs\/.*\.cjs|dist\/program\/overview\.json|dist\/(?:program|commonjs)\/licences\.md|dist\/tab\/.*|bin\/hostless\.js|scripts\/prepare\.js|clients\/python\/(?:.*\.py|pyproject\.toml|hostless\/py\.typed)|program\/.*)$/
+      !/^(?:package\.json|(?:README|CHANGELOG|SECURITY)\.md|llms\.txt|docs\/(?!architecture\/).*|LICENSE|NOTICE\.md|dist\/.*\.d\.ts|dist\/.*\.js|dist\/(?:web|lab|inspector)\/.*|dist\/commonjs\/.*\.cjs|dist\/program\/overview\.json|dist\/(?:program|commonjs)\/licences\.md|dist\/tab\/.*|bin\/hostless\.js|scripts\/prepare\.js|clients\/python\/(?:.*\.py|pyproject\.toml|hostless\/py\.typed)|program\/.*)$/
         .test(name)
     )
     assert.deepEqual(strangers, [])
+  })
+
+  test("includes only the declarations that an entry point reaches", () => {
+    const library = join(project, "node_modules/hostless")
+    const entries = Object.values<Target>(manifest.exports).map(moduleOf).filter((path) => path.endsWith(".js"))
+      .map((path) => path.replace(/\.js$/, ".d.ts"))
+    const tsc = [join(root, "node_modules/typescript/bin/tsc"), "--ignoreConfig", "--module", "nodenext"]
+    const reached = succeed(library, process.execPath, [...tsc, "--listFilesOnly", ...entries])
+    const shipped = globSync("dist/**/*.d.ts", { cwd: library })
+    expect(shipped).toContain("dist/entries/games.d.ts")
+    assert.deepEqual(shipped.filter((path) => !reached.includes(`/hostless/${path}\n`)), [])
   })
 })

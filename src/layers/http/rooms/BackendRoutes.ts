@@ -6,6 +6,7 @@ import * as HttpRouter from "@effect/platform/HttpRouter"
 import * as HttpServerRequest from "@effect/platform/HttpServerRequest"
 import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
 import { Effect, Option, Predicate } from "effect"
+import { Readable } from "node:stream"
 import { checkJson, fromJson, toJson } from "../../../protocol/PlainData.ts"
 import {
   argumentsOf,
@@ -24,9 +25,19 @@ import { invalid } from "./Requests.ts"
 type Incoming = HttpServerRequest.HttpServerRequest
 type Answer = HttpServerResponse.HttpServerResponse
 
-/** An answer that is already JSON, in UTF-8. It is sent as it is. */
+/**
+ * An answer that is already JSON, in pieces of UTF-8. A finished request stays in memory until a full garbage collection,
+ * and large bodies would bring one on every few seconds. A stream lets go of each piece once it is sent.
+ */
 export class EncodedAnswer {
-  constructor(readonly bytes: Uint8Array) {}
+  readonly body: Readable = new Readable({ read: () => {} })
+  readonly contentLength: number
+
+  constructor(pieces: ReadonlyArray<Uint8Array>) {
+    for (const piece of pieces) this.body.push(piece)
+    this.body.push(null)
+    this.contentLength = this.body.readableLength
+  }
 }
 
 /** The calls that are not methods of `Rooms`, by method and path. */
@@ -79,7 +90,7 @@ const answer = Effect.fnUntraced(function*(rooms: RoomsService, others: OtherCal
   const result = yield* call(yield* bodyOf(request))
   const options = { contentType: "application/json" }
   return result instanceof EncodedAnswer
-    ? HttpServerResponse.uint8Array(result.bytes, options)
+    ? HttpServerResponse.raw(result.body, { ...options, contentLength: result.contentLength })
     : HttpServerResponse.text(toJson(result), options)
 }, Effect.catchAll((error) => Effect.succeed(responseOf(error))))
 

@@ -96,7 +96,7 @@ const ofStorage = Effect.fnUntraced(function*(storage: AskStorage, snapshot: Sna
     offset += piece.bytes.length
     end = piece.ofBytes
   }
-  return new EncodedAnswer(Buffer.concat([Buffer.from("{\"page\":"), ...pieces, Buffer.from("}")]))
+  return new EncodedAnswer([Buffer.from("{\"page\":"), ...pieces, Buffer.from("}")])
 })
 
 /** Peers that elect a host without a Raft group share no state but their rooms. Each has its random id as long as its copy of them. */

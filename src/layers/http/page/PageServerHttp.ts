@@ -85,8 +85,8 @@ const makeShutdown = (isProxied: boolean, stopDelayMs: number | undefined): Page
         return true
       }
       unfinished++
-      // A streamed file already has as many listeners as Node allows without a warning.
-      response.setMaxListeners(response.getMaxListeners() + 1).once("close", () => unfinished--)
+      // A streamed body has more listeners than Node allows without a warning. They end with the response.
+      response.setMaxListeners(0).once("close", () => unfinished--)
       const check = healthCheckOf(request)
       if (check === "serving") checkedAtMs = performance.now()
       if (phase === "running") return false

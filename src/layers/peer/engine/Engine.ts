@@ -29,8 +29,8 @@ const game = EngineBackend.ticking.pipe(
   Layer.provide(StoredPlay.ticking),
   Layer.provideMerge(NodeStatusLive.layer),
   Layer.provideMerge(Layer.provide(GameClientLocal.layer, Layer.provide(Blocking.replica, SleepingRooms.replica))),
-  Layer.provideMerge(GameServerSequencing.layer),
-  Layer.provideMerge(Layer.provide(ReplicaFolding.layer, SleepingRooms.journal)),
+  Layer.provideMerge(GameServerSequencing.hooked),
+  Layer.provideMerge(Layer.provide(ReplicaFolding.hooked, SleepingRooms.journal)),
   Layer.provideMerge(SleepingRooms.layer),
   Layer.provideMerge(RoomPortHosted.layer)
 )

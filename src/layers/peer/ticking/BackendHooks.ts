@@ -1,5 +1,5 @@
-/** Where the replica and the game server meet `layers/port`, which a tab does without. */
-import { Context, type Effect, type Scope } from "effect"
+/** Where the replica and the game server meet `layers/peer/port`, which a tab does without. */
+import { Context, type Effect, Layer, type Scope } from "effect"
 import type { DeletionSet } from "../../../core/replication/replica/DeletionSet.ts"
 import type { PortHooks } from "./HostContext.ts"
 import type { Host } from "./SleepHooks.ts"
@@ -9,6 +9,7 @@ export interface Backend {
   readonly start: (host: Host) => Effect.Effect<PortHooks, never, Scope.Scope>
 }
 
-export class BackendHooks extends Context.Reference<BackendHooks>()("hostless/BackendHooks", {
-  defaultValue: (): Backend | null => null
-}) {}
+/** Null on a node that answers no backend. */
+export class BackendHooks extends Context.Tag("hostless/BackendHooks")<BackendHooks, Backend | null>() {}
+
+export const noBackend: Layer.Layer<BackendHooks> = Layer.succeed(BackendHooks, null)

@@ -20,7 +20,7 @@ import { Pairing } from "../../../services/tab/Pairing.ts"
 import { DevHooks } from "../../hosting/DevHooks.ts"
 import * as StorageWait from "../../hosting/faults/StorageWait.ts"
 import { inOrder } from "../../network/queues/HandleEach.ts"
-import { BackendHooks } from "./BackendHooks.ts"
+import { BackendHooks, noBackend } from "./BackendHooks.ts"
 import { Doze } from "./Doze.ts"
 import * as HandingOver from "./HandingOver.ts"
 import * as HostContext from "./HostContext.ts"
@@ -30,7 +30,7 @@ import * as InspectedHost from "./InspectedHost.ts"
 import { Ordering } from "./Ordering.ts"
 import * as PairDriver from "./PairDriver.ts"
 import * as Seating from "./Seating.ts"
-import { SleepHooks } from "./SleepHooks.ts"
+import { noSleep, SleepHooks } from "./SleepHooks.ts"
 import * as Succession from "./Succession.ts"
 import * as Syncing from "./Syncing.ts"
 import * as TickLoop from "./TickLoop.ts"
@@ -118,7 +118,8 @@ const handleMessages = Effect.fnUntraced(function*(
   )
 })
 
-export const layer = Layer.scoped(
+/** The layer of a whole engine, which supplies the hooks. */
+export const hooked = Layer.scoped(
   GameServer,
   Effect.gen(function*() {
     const context = yield* HostContext.make
@@ -237,3 +238,6 @@ export const layer = Layer.scoped(
     } satisfies Server
   })
 )
+
+/** Its rooms never sleep, and it answers no backend. */
+export const layer = Layer.provide(hooked, [noSleep, noBackend])

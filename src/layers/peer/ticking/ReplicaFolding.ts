@@ -34,11 +34,12 @@ import * as RoomEnds from "../../hosting/RoomEnds.ts"
 import { ShownRooms } from "../../hosting/ShownRooms.ts"
 import * as UndonePlay from "../../hosting/UndonePlay.ts"
 import { handleEach, queued } from "../../network/queues/HandleEach.ts"
+import { noBackend } from "./BackendHooks.ts"
 import * as Deploying from "./Deploying.ts"
 import * as Desyncs from "./Desyncs.ts"
 import * as Following from "./Following.ts"
 import * as ReplicaJournal from "./ReplicaJournal.ts"
-import { SleepHooks } from "./SleepHooks.ts"
+import { noSleep, SleepHooks } from "./SleepHooks.ts"
 import * as SyncAnswers from "./SyncAnswers.ts"
 
 const rememberedMax = 8
@@ -111,7 +112,8 @@ class Reached {
   }
 }
 
-export const layer = Layer.scopedContext(
+/** The layer of a whole engine, which supplies the hooks. */
+export const hooked = Layer.scopedContext(
   Effect.gen(function*() {
     const game = yield* CurrentGame
     const election = yield* Election
@@ -234,3 +236,6 @@ export const layer = Layer.scopedContext(
     return Context.make(Replica, replica).pipe(Context.add(RoomOrdering, ordering))
   })
 )
+
+/** Its rooms never sleep, and it answers no backend. */
+export const layer = Layer.provide(hooked, [noSleep, noBackend])

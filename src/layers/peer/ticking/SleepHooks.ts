@@ -1,5 +1,5 @@
-/** Where the game server meets `layers/sleeping`, which a tab does without. */
-import { Context, type Effect, type Scope } from "effect"
+/** Where the game server meets `layers/peer/sleeping`, which a tab does without. */
+import { Context, type Effect, Layer, type Scope } from "effect"
 import type { Hooks, HostContext } from "./HostContext.ts"
 import type { IsSure } from "./Hosting.ts"
 import type { Ordering } from "./Ordering.ts"
@@ -15,6 +15,10 @@ export interface Host {
   readonly isSure: IsSure
 }
 
-export class SleepHooks extends Context.Reference<SleepHooks>()("hostless/SleepHooks", {
-  defaultValue: (): ((host: Host) => Effect.Effect<Hooks, never, Scope.Scope>) | null => null
-}) {}
+/** Null on a node whose rooms never sleep. */
+export class SleepHooks extends Context.Tag("hostless/SleepHooks")<
+  SleepHooks,
+  ((host: Host) => Effect.Effect<Hooks, never, Scope.Scope>) | null
+>() {}
+
+export const noSleep: Layer.Layer<SleepHooks> = Layer.succeed(SleepHooks, null)

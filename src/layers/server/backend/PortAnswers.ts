@@ -1,4 +1,4 @@
-/** A runner's answers to the calls of `cluster/RoomPortCalls`. */
+/** A runner's answers to the calls of `RoomPortCalls.ts`. */
 import { Effect } from "effect"
 import { playStopped } from "../../../core/host/backend/PlayStop.ts"
 import { originOf } from "../../../core/host/RulesId.ts"

@@ -1,4 +1,4 @@
-/** `RoomPort` on a gateway or a runner. It sends each call to the runner that can answer it (`runner/PortAnswers`). */
+/** `RoomPort` on a gateway or a runner. It sends each call to the runner that can answer it (`PortAnswers.ts`). */
 import { Effect, Either, Random, Schedule } from "effect"
 import { locksOf, memberOf } from "../../../core/cluster/Registry.ts"
 import type { PeerId, RoomId } from "../../../protocol/Ids.ts"

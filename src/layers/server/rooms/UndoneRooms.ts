@@ -1,6 +1,6 @@
 /**
  * A room that is restored from the journal lacks its latest play. A gateway or a deposed owner may still hold that, but
- * cannot write to the room's shard. It sends its state to the present owner, which keeps it (see `runner/UndoneRows`).
+ * cannot write to the room's shard. It sends its state to the present owner, which keeps it (see `UndoneRows.ts`).
  */
 import { Effect, Schedule } from "effect"
 import { locksOf, memberOf } from "../../../core/cluster/Registry.ts"

@@ -10,6 +10,7 @@ import type { Recording } from "../protocol/Recording.ts"
 import { readRecording } from "../protocol/RecordingFile.ts"
 import { formerRulesAdvice, formerRulesOf, writerOf } from "./FormerRules.ts"
 import { upgradeRoom } from "./Room.ts"
+import { withRuleName } from "./RuleNames.ts"
 
 /** A position that cannot be decoded stays, so that applying its event reports it. */
 const upgradePosition = (event: Event, game: RecordedGame): Event => {
@@ -44,5 +45,6 @@ export const openRecordingFile = (game: RecordedGame, text: string): Recording |
     return typeof next === "string" ? state : next
   }, recording.from)
   const events = recording.events.slice(past.length).map((event) => upgradePosition(event, game))
-  return { ...recording, from: from && upgradeRoom(from, game, null), events }
+  const failure = recording.failure && withRuleName(recording.failure)
+  return { ...recording, from: from && upgradeRoom(from, game, null), events, failure }
 }

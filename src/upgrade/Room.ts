@@ -9,6 +9,7 @@ import type { RulesId } from "../protocol/RulesId.ts"
 import { stateKey } from "../protocol/StateKey.ts"
 import { isReader } from "./DefinedRules.ts"
 import { formerRulesOf } from "./FormerRules.ts"
+import { withRuleName } from "./RuleNames.ts"
 
 /** The rules that stored a room, or only their version. Null leaves a room that names no rules without them. */
 export type WrittenBy = RulesId | number | null
@@ -18,6 +19,11 @@ export const withRules = (room: RoomSnapshot, writtenBy: WrittenBy): RoomSnapsho
   room.rules !== undefined || writtenBy === null
     ? room
     : { ...room, rules: typeof writtenBy === "number" ? { version: writtenBy, oldest: writtenBy } : writtenBy }
+
+const withSuspension = (room: RoomSnapshot): RoomSnapshot => {
+  const suspended = room.suspended && withRuleName(room.suspended)
+  return suspended === undefined || suspended === room.suspended ? room : { ...room, suspended }
+}
 
 /** Rules from `define` read the end of a match from their state, so only they can tell it. */
 const resultOf = (room: RoomSnapshot, game: RecordedGame): Envelope["result"] => {
@@ -58,7 +64,7 @@ const enveloped = (room: RoomSnapshot, game: RecordedGame): RoomSnapshot => {
  * `game` is the one that opens the room, and may have another version than the one that stored it.
  */
 export const upgradeRoom = (snapshot: RoomSnapshot, game: RecordedGame, writtenBy: WrittenBy): RoomSnapshot => {
-  const room = withRules(snapshot, writtenBy)
+  const room = withSuspension(withRules(snapshot, writtenBy))
   // A deleted room has no state.
   const needsNoEnvelope = isEnvelope(room.game) || isReader(game) || (room.ended && room.game === null)
   return needsNoEnvelope ? room : withRecordings(enveloped(room, game), room, (from) => enveloped(from, game))

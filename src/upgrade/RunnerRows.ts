@@ -6,13 +6,24 @@ import type { RoomState } from "../core/room/Room.ts"
 import { type JournalRow, movedEpoch } from "../protocol/Registry.ts"
 import { formerRulesAdvice } from "./FormerRules.ts"
 
-/** `record` is the last snapshot as it was stored. */
-export const isLegacyRecord = (record: RoomState | string): boolean =>
-  typeof record !== "string" && record.rules === undefined
+/** What a room's rows mean to their reader, whichever release has written them. */
+export interface RowFacts {
+  /** The rows do not name their rules, so nothing shows whether the room is related to another version's. */
+  readonly hasInferredRules: boolean
+  /** Moves may follow the last record. Only the rules that ordered them can apply them. */
+  readonly needsSnapshot: boolean
+  /** Why other rules cannot continue from the last record, or null if they can. */
+  readonly gap: string | null
+}
 
-/** Why rules other than this version's cannot continue these old rows, or null if they can. */
-export const gapIn = (rows: ReadonlyArray<JournalRow>, version: number): string | null =>
-  rows.findLast(({ epoch }) => epoch !== movedEpoch)?.isSnapshot === true
+/** `record` is the last snapshot as it was stored. */
+export const factsOf = (rows: ReadonlyArray<JournalRow>, record: RoomState | string, version: number): RowFacts => {
+  if (typeof record === "string" || record.rules !== undefined) {
+    return { hasInferredRules: false, needsSnapshot: false, gap: null }
+  }
+  const gap = rows.findLast(({ epoch }) => epoch !== movedEpoch)?.isSnapshot === true
     ? null
     : `an earlier release of hostless has left events that only the rules of that time can apply. `
       + formerRulesAdvice(version)
+  return { hasInferredRules: true, needsSnapshot: !rows.at(-1)!.isSnapshot, gap }
+}

@@ -120,6 +120,24 @@ describe("a stored room", () => {
     }
   })
 
+  it.each([["outcome", "scores"], ["onDeadline", "timers"], ["view", "view"]])(
+    "names a failure of %s as %s, in its suspension and its recording",
+    (rule, today) => {
+      const { state } = logOf(7).at(-1)!
+      const failure = { rule, event: null, message: "Oops", stack: "", result: "suspended" } as const
+      const played = { game: "sums", version: 1, room: state.room, atMs: 0, from: state, events: [], failure }
+      const recording = toStore(played, state, 2_000)!
+      const stored = after(readerOf(old), state, { _tag: "suspended", rule, atMs: 0, recording }).state
+
+      const rules = ported()
+      const upgraded = upgradeRoom(stored, rules, null)
+      assert.equal(upgraded.suspended?.rule, today)
+      assert.strictEqual(upgradeRoom(upgraded, rules, null), upgraded)
+      const { file } = fileOf(readFrom(upgraded)) as { file: string }
+      assert.nestedPropertyVal(openRecordingFile(rules, file), "failure.rule", today)
+    }
+  )
+
   it("keeps the result that the former rules see in it", () => {
     const rules = ported({ formerRules: [old] })
     assert.deepInclude(rules.outcome(opened(rules, 21).state.game), { winner: 1, over: true })

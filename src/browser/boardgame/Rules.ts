@@ -270,7 +270,7 @@ export const fromBoardgameIO = (original: Game<any, any, any>, options: Boardgam
     if (match === null || playerID === null) return ctx.refuse("This seat has not claimed a playerID.")
     const next = within(ctx, () => Match.apply(processed, match, playerID, request))
     if (typeof next === "string") return ctx.refuse(next)
-    return { ...table, match: ctx.isDated ? Match.withRecent(match, next, ctx.dateMs) : next }
+    return { ...table, match: ctx.logFormat === "current" ? Match.withRecent(match, next, ctx.dateMs) : next }
   }
 
   return game({

@@ -20,7 +20,6 @@ import * as Backend from "./BackendEvents.ts"
 import { erased } from "./BackendEvents.ts"
 import { idsOf, isFinished, withFormer, withMention } from "./BackendRecord.ts"
 import type { Command } from "./Commands.ts"
-import { blamedIn } from "./context/RuleNames.ts"
 import { chainInput } from "./InputLedger.ts"
 import * as Match from "./Match.ts"
 import * as MatchRequests from "./MatchRequests.ts"
@@ -355,7 +354,7 @@ export const standingsOf = <Standing>(
   rules: Scored<Standing>,
   { game, suspended }: RoomState
 ): ReadonlyArray<Standing> => {
-  if (suspended?.loopsIn !== undefined && blamedIn(suspended) === "scores") return []
+  if (suspended?.loopsIn !== undefined && suspended.rule === "scores") return []
   try {
     return rules.outcome(game).standings
   } catch {

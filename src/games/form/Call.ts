@@ -197,9 +197,9 @@ export class Call {
     return next
   }
 
-  /** False in the part of a log that 0.6.0 or earlier wrote, whose rules must give the results that they gave then. */
-  get isDated(): boolean {
-    return this.facts.originMs !== undefined
+  /** `earlier` in the part of a log that 0.6.0 or earlier wrote, whose rules must give the results that they gave then. */
+  get logFormat(): "earlier" | "current" {
+    return this.facts.originMs === undefined ? "earlier" : "current"
   }
 
   /** Runs the game's own code, with the room's date and generator as `Date` and `Math.random`. */
@@ -251,13 +251,13 @@ export class Call {
 
   account(given: number | null): unknown {
     const room = this.roomFor("an account")
-    const seat = given === null && this.isDated ? this.senderFor("account") : given as number
+    const seat = given === null && this.logFormat === "current" ? this.senderFor("account") : given as number
     if (typeof seat === "object" && seat !== null) {
       if (seat.account !== null) this.ask("account", { _tag: "mention", account: seat.account.id })
       return accountOf(seat.account)
     }
     const wasTaken = Number.isInteger(seat) && seat >= 1 && seat < room.nextSeat
-    if (!wasTaken || !this.isDated) this.player(seat)
+    if (!wasTaken || this.logFormat === "earlier") this.player(seat)
     return accountOf(room.seats.find((record) => record.seat === seat)?.account)
   }
 
@@ -431,7 +431,7 @@ export class Call {
     // A mistaken `options` must not turn an event for one seat into an event for everyone.
     const to = options === undefined ? undefined : optionsOf("announce", options, ["to"]).to ?? NaN
     // A log of 0.6.0 may have such events, and must still apply.
-    if (to !== undefined && this.plan.predicts && this.isDated) {
+    if (to !== undefined && this.plan.predicts && this.logFormat === "current") {
       throw new TypeError(
         "With prediction, every client computes every event, so ctx.announce cannot keep one for a seat. "
           + "Remove prediction, or put the seat into a public event."
@@ -530,7 +530,7 @@ export class Call {
     const seats = seatsOf(what, given)
     const { room } = this
     // A log of 0.6.0 may name any seat, and must still apply.
-    if (room === undefined || !this.isDated) return seats
+    if (room === undefined || this.logFormat === "earlier") return seats
     const stranger = seats.find((seat) => seat >= room.nextSeat && !room.seats.some((one) => one.seat === seat))
     if (stranger === undefined) return seats
     throw new RangeError(`${what} must be a player, but nobody has ever had the seat ${stranger}.`)
@@ -538,8 +538,10 @@ export class Call {
 
   /** In a log without a date, anything but a seat's number fails. */
   remove(given: number | string | null): void {
-    const whom = given === null && this.isDated ? this.senderFor("remove") : given
-    const hash = typeof whom === "string" && this.isDated ? hashOfAccount(whom) : (whom as Spectator | null)?.hash
+    const whom = given === null && this.logFormat === "current" ? this.senderFor("remove") : given
+    const hash = typeof whom === "string" && this.logFormat === "current"
+      ? hashOfAccount(whom)
+      : (whom as Spectator | null)?.hash
     this.ask("remove", hash === undefined ? { _tag: "remove", seat: whom as SeatId } : { _tag: "ban", hash })
   }
 
@@ -577,7 +579,7 @@ export class Call {
       this.refuse(`At least ${min} players must be ${seats === undefined ? "ready" : "present"}.`)
     }
     const all = chosen.map(({ seat }) => seat as SeatId)
-    const ifReady = seats === undefined && this.isDated ? all.filter((seat) => seat !== this.seat) : []
+    const ifReady = seats === undefined && this.logFormat === "current" ? all.filter((seat) => seat !== this.seat) : []
     this.ask("start", { _tag: "start", seats: all.filter((seat) => !ifReady.includes(seat)), ifReady })
   }
 
@@ -648,7 +650,7 @@ export class Call {
   /** A log without a date may have more timers, and must still apply. */
   private checkRoomFor(name: string, key: unknown): void {
     const { occasion: { kind }, timers } = this
-    if (timers.size < timersMax || !this.isDated || timers.get(name, key) !== undefined) return
+    if (timers.size < timersMax || this.logFormat === "earlier" || timers.get(name, key) !== undefined) return
     const problem = `A room may have at most ${timersMax} timers running.`
     if (kind === undefined || kind === "migration") throw new RangeError(`ctx.after("${name}"): ${problem}`)
     this.refuse(problem)
@@ -692,7 +694,7 @@ const values = [
   "tick",
   "now",
   "dateMs",
-  "isDated",
+  "logFormat",
   "seed",
   "random",
   "currentTurn"

@@ -122,8 +122,8 @@ export interface Context<Types extends Partial<ContextTypes> = ContextTypes> {
   readonly now: number
   /** Milliseconds since 1970, by the clocks of the room's hosts. It needs a `lifetime`, and no `prediction`. @internal */
   readonly dateMs: number
-  /** False in log entries of 0.6.0 or earlier, which must keep their results. @internal */
-  readonly isDated: boolean
+  /** `earlier` in log entries of 0.6.0 or earlier, which must keep their results. @internal */
+  readonly logFormat: "earlier" | "current"
   readonly random: Dice
   /**
    * Copies of the points of `rewind.of`, as this player's page drew them when it sent the player's latest move or input.

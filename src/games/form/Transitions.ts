@@ -53,7 +53,7 @@ export const checkSynchronous = (rule: string, returned: unknown): void => {
 
 const checkReturned = (call: Call, rule: string, returned: unknown): void => {
   checkSynchronous(rule, returned)
-  if (returned !== "INVALID_MOVE" || !call.isDated) return
+  if (returned !== "INVALID_MOVE" || call.logFormat === "earlier") return
   throw new TypeError(`${rule} returned boardgame.io's INVALID_MOVE. Use ctx.refuse("the reason") instead.`)
 }
 

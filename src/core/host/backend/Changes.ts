@@ -11,7 +11,7 @@ import { accountsIn, isFinished, placeholderName, withCall, withRecord } from ".
 import { hashOfAccount, isBanned } from "../../room/Bans.ts"
 import * as CommandKeys from "../../room/CommandKeys.ts"
 import { withOwnState } from "../../room/context/OwnState.ts"
-import { blamedIn, isTimerRule } from "../../room/context/RuleNames.ts"
+import { isTimerRule } from "../../room/context/RuleNames.ts"
 import { isOn } from "../../room/Match.ts"
 import * as Outbox from "../../room/Outbox.ts"
 import { effectOf, pendingIn } from "../../room/Outbox.ts"
@@ -271,7 +271,7 @@ const end = (rules: BackendRules, state: RoomState, change: ChangeOf<"end">): De
       stranger >= 0 ? `scores.${stranger}.player` : "winner"
     )
   }
-  const hasScores = hasBegun && (state.suspended === undefined || blamedIn(state.suspended) !== "scores")
+  const hasScores = hasBegun && (state.suspended === undefined || state.suspended.rule !== "scores")
   const found = hasScores ? attempt(() => rules.outcome(state.game)) : null
   if (found instanceof Failed && winner === undefined && isVoid !== true) return failed("scores", found.thrown)
   const outcome = found instanceof Failed ? null : found
@@ -302,7 +302,7 @@ const excessIn = (rules: CheckedRules, game: unknown): string | null => {
 /** The timer that has suspended a room is due again at its next tick, so this tries that tick without logging it. */
 const unlessDeadlineFails = (rules: BackendRules, state: RoomState, resumed: Draft, atMs: number): Decided => {
   const { reign, room, suspended: suspension, time } = state
-  if (suspension === undefined || !isTimerRule(blamedIn(suspension)) || time === undefined) return [resumed]
+  if (suspension === undefined || !isTimerRule(suspension.rule) || time === undefined) return [resumed]
   const timed: ReadonlyArray<Draft> = isBehind(time, suspension.atMs) ? [{ _tag: "timed", atMs }] : []
   const [failure] = new Trial(rules, stateBytesMax).decide(
     { room, state, reign, drafts: [resumed, ...timed, { _tag: "tick", inputs: [] }] },

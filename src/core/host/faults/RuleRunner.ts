@@ -11,7 +11,6 @@ import type { PackedRecording } from "../../../protocol/Recording.ts"
 import type { RulesId } from "../../../protocol/RulesId.ts"
 import type { Attempt, Cause } from "../../../protocol/Suspension.ts"
 import { setBounded } from "../../data/BoundedMap.ts"
-import { blamedIn } from "../../room/context/RuleNames.ts"
 import type { Draft, RoomState } from "../../room/Room.ts"
 import { attemptOf, begun, isAttempt } from "../../room/Suspended.ts"
 import { PlayStop } from "../backend/PlayStop.ts"
@@ -338,7 +337,7 @@ export class RuleRunner {
   private readonly isLooping = (state: RoomState, rule: string): boolean => {
     const own = this.loops.size === 0 ? undefined : this.loops.get(state.room)
     const cause = own?.rule === rule && isAttempt(state, own) ? own : state.suspended
-    return cause?.loopsIn !== undefined && blamedIn(cause) === rule && cause.loopsIn === revisionOf(this.game)
+    return cause?.loopsIn !== undefined && cause.rule === rule && cause.loopsIn === revisionOf(this.game)
   }
 
   readonly viewFailed = (state: RoomState, rule: string, thrown: unknown): void => {

@@ -5,7 +5,6 @@ import type { Epoch, Seq } from "../../../protocol/Ids.ts"
 import type { Recording } from "../../../protocol/Recording.ts"
 import type { ReignRef } from "../../../protocol/Reign.ts"
 import * as Random from "../../data/Random.ts"
-import { blamedIn } from "../../room/context/RuleNames.ts"
 import { checkInvariant } from "../../room/GameInvariant.ts"
 import type { RoomState } from "../../room/Room.ts"
 import { privateView, sharedView } from "../../room/Secrets.ts"
@@ -70,7 +69,7 @@ export class Cursor {
     const { failure } = this.recording
     if (end.failure !== null || failure === null) return end
     if (failure.event !== null) return this.after(end, [failure.event])
-    const result = attempt(() => this.call(blamedIn(failure), end.state!))
+    const result = attempt(() => this.call(failure.rule, end.state!))
     return result instanceof Failed
       ? { ...end, failure: { rule: failure.rule, event: null, thrown: result.thrown } }
       : end

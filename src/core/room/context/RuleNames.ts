@@ -1,6 +1,5 @@
 /** Names rules as the game's definition does, such as `moves.bid` or `timers.turn`. */
 import { turnTimer } from "../../../protocol/ForClients.inlined.ts"
-import type { Cause } from "../../../protocol/Suspension.ts"
 import type { RuleCall, Rules } from "../Rules.ts"
 import { isEnvelope } from "./OwnState.ts"
 
@@ -14,19 +13,6 @@ export const ruleOf = ({ moves }: Pick<Rules, "moves">, state: unknown, call: Ru
 }
 
 export const isTimerRule = (rule: string): boolean => /^(timers|lobby\.timers|onTurnEnd)(\.|$)/.test(rule)
-
-/** The names in the logs and recordings of 0.6.0 and earlier. */
-const storedNames: ReadonlyMap<string, string> = /* @__PURE__ */ new Map([
-  ["initial", "setup"],
-  ["onAction", "moves"],
-  ["onDeadline", "timers"],
-  ["onLobbyAction", "moves"],
-  ["onSpectatorAction", "moves"],
-  ["outcome", "scores"]
-])
-
-/** The rule that a suspension or a recording blames. */
-export const blamedIn = ({ rule }: Pick<Cause, "rule">): string => storedNames.get(rule) ?? rule
 
 /** Restates why a move cannot be sent. */
 export const moveProblem = (action: unknown, problem: string): string =>

@@ -12,7 +12,7 @@ import type { ListedRoom, Search, SearchPage } from "../../../protocol/Registry.
 import { ClusterStorage } from "../../../services/cluster/ClusterStorage.ts"
 import { ArchiveError, type RoomArchive } from "../../../services/storage/RoomArchive.ts"
 import * as Mentions from "../backend/Mentions.ts"
-import { ranked } from "../deploys/Namesakes.ts"
+import { ranked, wholeStateOf } from "../deploys/Namesakes.ts"
 import { answered, type Transfers } from "../deploys/Transfers.ts"
 import type { Versions } from "../deploys/Versions.ts"
 import { versionOf } from "../placement/Ring.ts"
@@ -124,10 +124,8 @@ export const make = Effect.fnUntraced(function*(
   const read: RoomArchive["read"] = Effect.fnUntraced(function*(room) {
     const one = yield* Effect.orElseFail(find(room), () => unanswered(storing))
     if (one === undefined) return null
-    const { isLegacy, last, problem, state } = one
-    return state === null || (problem !== null && isLegacy && !last.isSnapshot)
-      ? yield* new ArchiveError({ reason: "unreadable", detail: `The room cannot be read: ${problem}.` })
-      : state
+    return wholeStateOf(one)
+      ?? (yield* new ArchiveError({ reason: "unreadable", detail: `The room cannot be read: ${one.problem}.` }))
   })
 
   /** Unrelated versions too. */

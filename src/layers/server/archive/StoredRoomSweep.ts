@@ -51,7 +51,7 @@ export const make = Effect.fnUntraced(function*(
   }
 
   const convert: Visit = (shard, one) =>
-    one.isLegacy && one.problem === null && !one.isMoved && !one.last.isSnapshot
+    one.needsSnapshot && one.problem === null && !one.isMoved
       ? Effect.as(transfers.put(shard, undefined, one.state!), true)
       : Effect.succeed(false)
 

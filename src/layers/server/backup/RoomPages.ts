@@ -34,10 +34,6 @@ const countCopy = ({ leftOut }: Draft, { room, rows }: SnapshotJournal): void =>
   if (typeof state === "string" || !isUnused(state)) leftOut.discarded++
 }
 
-/** A room that these rules cannot load is saved too, so that other rules can. */
-const isWhole = ({ isLegacy, last, problem, state }: Namesakes.Namesake): boolean =>
-  state !== null && (problem === null || !isLegacy || last.isSnapshot)
-
 export const make = (context: RunnerContext, versions: Versions) => {
   const { game, group, nowMs, rules } = context
 
@@ -70,13 +66,14 @@ export const make = (context: RunnerContext, versions: Versions) => {
       hasSetAside && one !== own && Namesakes.isLive(one) && (one.state === null || !isUnused(one.state))
     )
     for (const one of own === undefined ? others : [own, ...others]) {
-      const { problem, state } = one
-      if (!isWhole(one)) {
+      // A room that these rules cannot load is saved too, so that other rules can.
+      const state = Namesakes.wholeStateOf(one)
+      if (state === null) {
         const what = one === own ? "The room" : `Its match of version ${versionOf(one.group)}`
-        page.unreadable.push({ id, detail: `${what} cannot be read: ${problem}.` })
+        page.unreadable.push({ id, detail: `${what} cannot be read: ${one.problem}.` })
         continue
       }
-      page.lines.push(RoomFile.lineOf(game, { state: state!, version: originOf(state!)!.version, isAwake: false }))
+      page.lines.push(RoomFile.lineOf(game, { state, version: originOf(state)!.version, isAwake: false }))
       if (one !== own) page.setAside++
     }
   }

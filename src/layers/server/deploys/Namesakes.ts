@@ -9,19 +9,17 @@ import type { JournalRow } from "../../../protocol/Registry.ts"
 import type { RulesId } from "../../../protocol/RulesId.ts"
 import { writerOf } from "../../../upgrade/FormerRules.ts"
 import { upgradeRoom } from "../../../upgrade/Room.ts"
-import { gapIn, isLegacyRecord } from "../../../upgrade/RunnerRows.ts"
+import { factsOf, type RowFacts } from "../../../upgrade/RunnerRows.ts"
 import { shapeOf, versionOf } from "../placement/Ring.ts"
 import { hasMoved, lastRecord, parsed, restore } from "../rooms/RoomJournal.ts"
 import type { RunnerContext } from "../RunnerContext.ts"
 
 /** One group's rows of a name. */
-export interface Namesake {
+export interface Namesake extends Omit<RowFacts, "gap"> {
   readonly group: string
   readonly last: JournalRow
   /** If set, `state` is the one with which the room left this group. */
   readonly isMoved: boolean
-  /** Whether an earlier release wrote the rows. Any event can follow its last snapshot. */
-  readonly isLegacy: boolean
   /** It names its rules. Null only with a `problem`. */
   readonly state: RoomState | null
   /** Why the room cannot continue from `state`. */
@@ -40,8 +38,8 @@ export const read = (
   const decoded = parsed(rows)
   const record = lastRecord(rows, decoded)
   const version = versionOf(group)
-  const isLegacy = isLegacyRecord(record)
-  const found = { group, last: rows.at(-1)!, isMoved: hasMoved(rows), isLegacy }
+  const { gap, ...facts } = factsOf(rows, record, version)
+  const found = { group, last: rows.at(-1)!, isMoved: hasMoved(rows), ...facts }
   if (typeof record === "string") return { ...found, state: null, problem: record }
   const known = { version, oldest: record.migrated?.from ?? version, shape: shapeOf(group) }
   const state = upgradeRoom(record, game, known)
@@ -52,9 +50,12 @@ export const read = (
       ? { ...found, state: upgradeRoom(loaded.state, game, known), problem: null }
       : { ...found, state, problem: loaded._tag === "blocked" ? loaded.reason : null }
   }
-  const problem = isLegacy ? gapIn(rows, version) : null
-  return { ...found, state, problem }
+  return { ...found, state, problem: gap }
 }
+
+/** The state if it has all of the room's moves. It need not be one that these rules can load. */
+export const wholeStateOf = ({ needsSnapshot, problem, state }: Namesake): RoomState | null =>
+  problem !== null && needsSnapshot ? null : state
 
 /** A room that cannot be read counts as related, so that nothing takes its name. */
 export const isRelatedTo = (own: RulesId, { group, state }: Namesake): boolean =>
@@ -77,7 +78,7 @@ const laterWins = (earlier: Namesake, later: Namesake): boolean =>
   later.problem !== null ||
   (earlier.problem !== null
     ? hasMoves(later.state!)
-    : laterContinues(earlier.state!, later.state!, later.isLegacy || earlier.isLegacy))
+    : laterContinues(earlier.state!, later.state!, later.hasInferredRules || earlier.hasInferredRules))
 
 /** The rooms that have not ended, with the one that keeps the name first. The claim of the group `own` yields to all others. */
 export const ranked = (all: ReadonlyArray<Namesake>, own: string): ReadonlyArray<Namesake> => {

@@ -47,7 +47,7 @@ export const make = (
   /** Undefined if the group has nothing of related rules under that name. */
   const read = Effect.fnUntraced(function*(from: string, room: RoomId) {
     const one = Namesakes.read(context, from, yield* answered(storing.journal(from, room)))
-    const isWithdrawn = one?.isLegacy === true && versions.isWithdrawn(versionOf(from))
+    const isWithdrawn = one?.hasInferredRules === true && versions.isWithdrawn(versionOf(from))
     return one && (isWithdrawn || Namesakes.isRelatedTo(rules, one)) ? one : undefined
   })
 

@@ -81,7 +81,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   inStory(
     "refusing the events of an earlier release",
     "an earlier release's events wait for their rules, and its migration can be undone",
-    ofServer("deploys/Namesakes", "const problem = isLegacy ?", "const problem = false ?")
+    ofServer("deploys/Namesakes", "problem: gap }", "problem: null }")
   ),
   inStory(
     "storing a backend's change before its answer",

@@ -3,7 +3,7 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs"
 import { join, resolve } from "node:path"
 import { filesBelow } from "../filesBelow.js"
-import { groupAt, moduleAt } from "./imports.js"
+import { groupAt, moduleAt, threadEntry } from "./imports.js"
 import { codeFile, sourceOf } from "./sources.js"
 
 const help = `Usage: node scripts/architecture/draw.js [--root DIR]
@@ -19,7 +19,7 @@ The architecture check fails if a diagram is out of date.
 const drawings = {
   // It is beside the others: it uses the engine, and the files that open a storage use it.
   modules: (path) => moduleAt(path) === "upgrade" ? null : moduleAt(path),
-  layers: (path) => groupAt("layers", path)
+  layers: (path) => path === threadEntry ? null : groupAt("layers", path)
 }
 
 /**

@@ -93,11 +93,11 @@ const groupsOf = {
   layers: ["network", "sqlite", "consensus", "hosting", "clients", "http", "peer", "tab", "server", "node"]
 }
 
-/** The two engines know nothing of each other, and only `node` puts either to work. A tab is a peer. */
+/** The server may not import these groups, although they come before it. A tab is a peer. */
 const peerGroups = new Set(["peer", "tab"])
 
 /** A thread's entry point is a program of its own, which runs the SQLite files of all groups. */
-const threadEntry = "src/layers/sqlite/sqliteThreadMain.ts"
+export const threadEntry = "src/layers/sqlite/sqliteThreadMain.ts"
 
 /** The groups that a group may import. @param {string} module @param {string} group */
 const groupsBelow = (module, group) => {

@@ -103,7 +103,7 @@ export class Processes {
     const result = await this.run(node, Effect.either(call))
     if (result?._tag === "Right") {
       const answer = result.right
-      return answer instanceof EncodedAnswer ? JSON.parse(answer.body.read().toString()) : answer
+      return answer instanceof EncodedAnswer ? JSON.parse(answer.body.read(answer.contentLength).toString()) : answer
     }
     throw new RoomsFailure(result?.left ?? { reason: "unavailable", detail: `${node} is down.` })
   }

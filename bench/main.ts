@@ -1,6 +1,13 @@
 /** The studies that `npm run bench` runs. Each answers one design question. */
 import { Command } from "@effect/cli"
 import * as CommandLine from "../src/programs/cli/CommandLine.ts"
+import * as Cluster from "../src/programs/measure/bench/Cluster.ts"
+import * as ClusterCpu from "../src/programs/measure/bench/ClusterCpu.ts"
+import * as Lan from "../src/programs/measure/bench/Lan.ts"
+import * as Soak from "../src/programs/measure/bench/Soak.ts"
+import * as Start from "../src/programs/measure/bench/Start.ts"
+import * as Undisturbed from "../src/programs/measure/bench/Undisturbed.ts"
+import * as World from "../src/programs/measure/bench/world/World.ts"
 import * as Actions from "./Actions.ts"
 import * as Archive from "./Archive.ts"
 import * as Arena from "./Arena.ts"
@@ -39,6 +46,8 @@ const studies = Command.make("bench").pipe(
     Blackout.command,
     Broker.command,
     BrokerFailover.command,
+    Cluster.command,
+    ClusterCpu.command,
     Codec.command,
     Computing.command,
     Election.command,
@@ -46,6 +55,7 @@ const studies = Command.make("bench").pipe(
     Flood.command,
     Journal.command,
     Lab.command,
+    Lan.command,
     Maelstrom.command,
     Private.command,
     Queue.command,
@@ -55,10 +65,14 @@ const studies = Command.make("bench").pipe(
     Rooms.command,
     Shards.command,
     Smoothing.command,
+    Soak.command,
+    Start.command,
     Tabs.command,
     Traffic.command,
     Udp.command,
-    Waking.command
+    Undisturbed.command,
+    Waking.command,
+    World.command
   ])
 )
 

@@ -2,7 +2,31 @@
 import { existsSync } from "node:fs"
 import { fileURLToPath } from "node:url"
 
-const studies = new Set(["broker", "computing", "election", "raft", "raft-frames", "rooms", "smoothing", "tabs", "udp"])
+const studies = new Set([
+  "broker",
+  "cluster",
+  "cluster-cpu",
+  "computing",
+  "election",
+  "lan",
+  "raft",
+  "raft-frames",
+  "rooms",
+  "smoothing",
+  "soak",
+  "start",
+  "tabs",
+  "udp",
+  "undisturbed",
+  "world"
+])
+
+/** `bench hosted --game world` is another name for `bench world`. @param {ReadonlyArray<string>} args */
+const withWorldAsStudy = (args) => {
+  const words = args.flatMap((word) => word === "--game=world" ? ["--game", "world"] : word)
+  const at = words.indexOf("--game")
+  return words[1] === "hosted" && words[at + 1] === "world" ? words.toSpliced(at, 2).with(1, "world") : args
+}
 
 /**
  * The arguments for `bench/run.js` if the command line is `maelstrom …` or `bench STUDY …`, and null otherwise.
@@ -12,7 +36,7 @@ const studies = new Set(["broker", "computing", "election", "raft", "raft-frames
 export const studyOf = (args) => {
   // --log-level may come before the command.
   const start = args[0] === "--log-level" ? 2 : args[0]?.startsWith("--log-level=") ? 1 : 0
-  const [command, ...rest] = args.slice(start)
+  const [command, ...rest] = withWorldAsStudy(args.slice(start))
   if (command === "maelstrom") return [command, ...rest, ...args.slice(0, start)]
   return command === "bench" && studies.has(rest[0] ?? "") ? [...rest, ...args.slice(0, start)] : null
 }

@@ -18,14 +18,21 @@ export const maelstrom = study("maelstrom", "Runs a node for the Maelstrom workb
 
 const studies = [
   study("broker", "Compares RabbitMQ and NATS with links over TCP and UDP."),
+  study("cluster", "Measures rooms on runners and gateways, and kills runners under that load."),
+  study("cluster-cpu", "Measures the CPU time of runners and gateways."),
   study("computing", "Compares an authoritative host, an ordering host and lockstep."),
   study("election", "Compares bully and Raft elections under faults."),
+  study("lan", "Measures recovery from faults on a LAN of network namespaces."),
   study("raft", "Measures the throughput of a Raft log."),
   study("raft-frames", "Measures Raft commits and elections at increasing frame rates."),
   study("rooms", "Measures how evenly one host ticks many rooms."),
   study("smoothing", "Measures how smoothly and accurately remote objects are drawn."),
+  study("soak", "Checks long-running nodes for memory and handle leaks."),
+  study("start", "Measures how long a node takes from its start to its first tick."),
   study("tabs", "Measures CPU time, traffic and failover of browser tabs."),
-  study("udp", "Compares links over UDP and TCP at increasing packet loss.")
+  study("udp", "Compares links over UDP and TCP at increasing packet loss."),
+  study("undisturbed", "Counts host changes in a cluster without faults."),
+  study("world", "Measures the cost of a server that hosts one large room.")
 ] as const
 
 const bench = Command.make("bench").pipe(

@@ -52,13 +52,7 @@ describe("help", () => {
     ...["record", "list", "export", "show", "verify", "diff", "watch"].map((name) => `replay ${name}`),
     "bench",
     "bench failover",
-    "bench cluster",
-    "bench cluster-cpu",
-    "bench hosted",
-    "bench lan",
-    "bench soak",
-    "bench start",
-    "bench undisturbed"
+    "bench hosted"
   ]
   for (const line of words) {
     const command = line === "" ? [] : line.split(" ")

@@ -12,6 +12,8 @@ const names = [
   "blackout",
   "broker",
   "broker-failover",
+  "cluster",
+  "cluster-cpu",
   "codec",
   "computing",
   "election",
@@ -19,18 +21,24 @@ const names = [
   "flood",
   "journal",
   "lab",
+  "lan",
   "maelstrom",
   "private",
+  "queue",
   "raft",
   "raft-frames",
   "relay",
   "rooms",
   "shards",
   "smoothing",
+  "soak",
+  "start",
   "tabs",
   "traffic",
   "udp",
-  "waking"
+  "undisturbed",
+  "waking",
+  "world"
 ]
 
 /** The commands listed in a help text. */
@@ -68,8 +76,25 @@ describe("npm run bench", () => {
 })
 
 describe("the hostless command", () => {
-  const own = ["cluster", "cluster-cpu", "failover", "hosted", "lan", "soak", "start", "undisturbed"]
-  const forwarded = ["broker", "computing", "election", "raft", "raft-frames", "rooms", "smoothing", "tabs", "udp"]
+  const own = ["failover", "hosted"]
+  const forwarded = [
+    "broker",
+    "cluster",
+    "cluster-cpu",
+    "computing",
+    "election",
+    "lan",
+    "raft",
+    "raft-frames",
+    "rooms",
+    "smoothing",
+    "soak",
+    "start",
+    "tabs",
+    "udp",
+    "undisturbed",
+    "world"
+  ]
 
   test("lists its own benchmarks and the studies that it forwards", async () => {
     const { stdout } = await run(["bench", "--help"])

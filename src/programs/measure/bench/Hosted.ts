@@ -16,8 +16,6 @@ import * as Hostless from "./hosted/Hostless.ts"
 import { measure, type Measured } from "./hosted/Measuring.ts"
 import * as Others from "./hosted/Others.ts"
 import { BenchError } from "./NodeProcess.ts"
-import * as Rows from "./world/Rows.ts"
-import * as World from "./world/World.ts"
 
 const panels = [
   ["bytesPerClientPerSecond", "bytes per second per player"],
@@ -60,26 +58,18 @@ const chart = (title: string, servers: ReadonlyArray<Measured & { readonly name:
   ].join("\n")
 }
 
-const usualRooms = 28
-const usualHz = 60
-
 const options = {
-  game: Options.choice("game", ["gather", "pong", "world"] as const).pipe(
-    Options.withDescription("the game; world is one large room, and needs a clone (default: gather)"),
+  game: Options.choice("game", ["gather", "pong"] as const).pipe(
+    Options.withDescription("the game (default: gather)"),
     Options.withDefault("gather" as const)
   ),
-  rows: OptionChecks.optional(
-    Options.text("rows"),
-    "LIST",
-    "the rows of the world to run, such as near-2000-100, or near for all that start so (default: every row)"
-  ),
-  rooms: OptionChecks.count("rooms", 1, 1_000, usualRooms, "number of rooms"),
+  rooms: OptionChecks.count("rooms", 1, 1_000, 28, "number of rooms"),
   players: OptionChecks.optional(
     OptionChecks.integer("players", 1, 16),
     "N",
     "players per room (default: 8, or 4 for pong)"
   ),
-  hz: OptionChecks.count("hz", 1, 240, usualHz, "ticks per second"),
+  hz: OptionChecks.count("hz", 1, 240, 60, "ticks per second"),
   inputsPerSecond: OptionChecks.count("inputs-per-second", 1, 60, 2, "direction changes per player and second"),
   seconds: OptionChecks.count("seconds", 1, 3_600, 15, "length of the measurement"),
   warmUp: OptionChecks.count("warm-up", 1, 3_600, 25, "seconds of play before the measurement"),
@@ -98,31 +88,15 @@ const options = {
   chart: OptionChecks.optional(Options.text("chart"), "FILE", "writes the report as an SVG chart"),
   json: Options.boolean("json").pipe(Options.withDescription("prints the report as JSON"))
 }
-type Given = Command.Command.ParseConfig<typeof options> & Pick<Load, "game">
+type Given = Command.Command.ParseConfig<typeof options>
 
 const chartFile: OutputFile.Kind = { kind: "a chart", option: "--chart", startsLike: (start) => start.includes("<svg") }
 
 export const command = Command.make(
   "hosted",
   options,
-  ({ game, ...given }) =>
-    Effect.catchTag(game === "world" ? world(given) : manyRooms({ ...given, game }), "BenchError", ExitCode.complain)
-).pipe(Command.withDescription("Measures the cost of a server that hosts many rooms, or a large world, for browsers."))
-
-const world = Effect.fnUntraced(function*(given: Omit<Given, "game">) {
-  const unsupported = [given.players, given.chart, given.storage, given.against]
-  if (unsupported.some(Option.isSome<unknown>) || given.rooms !== usualRooms || given.hz !== usualHz) {
-    return yield* new BenchError({
-      detail: "The world takes --rows, but not --rooms, --players, --hz, --storage, --against or --chart."
-    })
-  }
-  if (Option.exists(given.beside, (name) => name !== "colyseus")) {
-    return yield* new BenchError({ detail: "For the world, --beside takes only colyseus." })
-  }
-  const rows = yield* Rows.select(Option.getOrUndefined(given.rows))
-  const report = yield* World.run(rows, { ...given, warmUpSeconds: given.warmUp }, Option.isSome(given.beside))
-  yield* Figures.printReport(given, World.describe, () => true)(report)
-})
+  (given) => Effect.catchTag(manyRooms(given), "BenchError", ExitCode.complain)
+).pipe(Command.withDescription("Measures the cost of a server that hosts many rooms for browsers."))
 
 const manyRooms = (given: Given) =>
   Effect.transposeMapOption(given.chart, (file) => OutputFile.check(file, chartFile)).pipe(
@@ -133,7 +107,6 @@ const manyRooms = (given: Given) =>
   )
 
 const checked = Effect.fnUntraced(function*({ beside, game, hz, inputsPerSecond, rooms, seconds, ...given }: Given) {
-  if (Option.isSome(given.rows)) return yield* new BenchError({ detail: "--rows needs --game world." })
   const { seatsMax, seatsMin } = pongRules
   const players = Option.getOrElse(given.players, () => game === "pong" ? seatsMax : 8)
   if (game === "pong" && (players < seatsMin || players > seatsMax)) {

@@ -1,4 +1,4 @@
-/** The worlds that the benchmark runs. Their rules are in a clone's `bench/world`. */
+/** The worlds that the benchmark runs. Their rules are in `bench/world/rules.mjs`. */
 import { Effect } from "effect"
 import { BenchError } from "../NodeProcess.ts"
 

@@ -1,10 +1,13 @@
-/** `hostless bench hosted --game world`. Costs are given per tick, so a server that falls behind does not look cheap. */
-import { Effect, Number as Num } from "effect"
+/** `hostless bench world`: one large room. Costs are given per tick, so a server that falls behind does not look cheap. */
+import { Command, Options } from "@effect/cli"
+import { Effect, Number as Num, Option } from "effect"
+import * as ExitCode from "../../../cli/ExitCode.ts"
 import * as Figures from "../../../cli/Figures.ts"
+import * as OptionChecks from "../../../cli/OptionChecks.ts"
 import type { Load } from "../hosted/Contender.ts"
 import { keepTurning, processorSeconds, rounded } from "../hosted/Measuring.ts"
 import { BenchError } from "../NodeProcess.ts"
-import type { Row } from "./Rows.ts"
+import { type Row, select } from "./Rows.ts"
 import * as Servers from "./Servers.ts"
 import { type Role, rules, type Server, type Sight, type WorldPlayer } from "./Servers.ts"
 
@@ -124,7 +127,7 @@ export interface Report {
 const typical = (rounds: ReadonlyArray<Measured>): Measured | null =>
   rounds.toSorted((a, b) => (a.cpuMsPerTick ?? 0) - (b.cpuMsPerTick ?? 0))[rounds.length >> 1] ?? null
 
-export const run = Effect.fnUntraced(
+const run = Effect.fnUntraced(
   function*(rows: ReadonlyArray<Row>, pace: Pace & { readonly rounds: number }, isCompared: boolean) {
     if (isCompared) yield* Servers.colyseusPlayers
     const results: Array<Result> = []
@@ -162,7 +165,7 @@ const cellsOf = ({ colyseus, hostless }: Result): ReadonlyArray<string> =>
     return `${ours} / ${theirs}${hasRatio ? ` = ${(ours / theirs).toFixed(2)}` : ""}`
   })
 
-export const describe = ({ rows }: Report): string =>
+const describe = ({ rows }: Report): string =>
   [
     Figures.table([
       [rows[0]!.colyseus === null ? "hostless" : "hostless / colyseus", ...columns.map(([title]) => title)],
@@ -173,3 +176,28 @@ export const describe = ({ rows }: Report): string =>
       `In ${name}, the follower takes another ${Figures.cell(hostless.followerCpuMsPerTick)} ms per tick.`
     )
   ].join("\n\n")
+
+const options = {
+  rows: OptionChecks.optional(
+    Options.text("rows"),
+    "LIST",
+    "the rows to run, such as near-2000-100, or near for all whose name starts with it (default: every row)"
+  ),
+  inputsPerSecond: OptionChecks.count("inputs-per-second", 1, 60, 2, "direction changes per player and second"),
+  seconds: OptionChecks.count("seconds", 1, 3_600, 15, "length of the measurement"),
+  warmUpSeconds: OptionChecks.count("warm-up", 1, 3_600, 25, "seconds of play before the measurement"),
+  beside: OptionChecks.optional(
+    Options.choice("beside", ["colyseus"]),
+    "colyseus",
+    "also runs Colyseus under the same load"
+  ),
+  rounds: OptionChecks.count("rounds", 1, 100, 1, "number of runs per server"),
+  json: Options.boolean("json").pipe(Options.withDescription("prints the report as JSON"))
+}
+
+export const command = Command.make("world", options, (given) =>
+  select(Option.getOrUndefined(given.rows)).pipe(
+    Effect.flatMap((rows) => run(rows, given, Option.isSome(given.beside))),
+    Effect.flatMap(Figures.printReport(given, describe, () => true)),
+    Effect.catchTag("BenchError", ExitCode.complain)
+  )).pipe(Command.withDescription("Measures the cost of a server that hosts one large room."))

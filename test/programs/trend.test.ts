@@ -1,5 +1,5 @@
 import { assert, describe, test } from "vitest"
-import * as Trend from "../../src/programs/measure/bench/Trend.ts"
+import * as Trend from "../../bench/Trend.ts"
 import { fc } from "../setup/chance.ts"
 
 const measure: Trend.Measure = { name: "heap", metric: "heap_bytes", unit: "KiB", per: 1024, growthMax: 2 }

@@ -2,8 +2,8 @@
 import { Effect } from "effect"
 import { strict as assert } from "node:assert"
 import { spawnSync } from "node:child_process"
-import type { Report } from "../../../src/programs/measure/bench/Lan.ts"
-import type { Finding } from "../../../src/programs/measure/bench/lan/Finding.ts"
+import type { Report } from "../../../bench/Lan.ts"
+import type { Finding } from "../../../bench/lan/Finding.ts"
 import * as LanNetwork from "../../../src/programs/measure/bench/lan/LanNetwork.ts"
 import { eventually, Run } from "../process/nodes.ts"
 

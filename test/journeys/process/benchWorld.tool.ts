@@ -2,7 +2,7 @@ import { execFile } from "node:child_process"
 import { fileURLToPath } from "node:url"
 import { promisify } from "node:util"
 import { assert, it } from "vitest"
-import type { Report } from "../../../src/programs/measure/bench/world/World.ts"
+import type { Report } from "../../../bench/world/World.ts"
 
 const hostless = fileURLToPath(new URL("../../../bin/hostless.js", import.meta.url))
 

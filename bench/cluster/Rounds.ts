@@ -1,7 +1,7 @@
 /** Injects faults into a cluster under load, and measures what its players see. */
 import { Effect } from "effect"
-import { processorSeconds, rounded } from "../hosted/Measuring.ts"
-import * as NodeProcess from "../NodeProcess.ts"
+import { processorSeconds, rounded } from "../../src/programs/measure/bench/hosted/Measuring.ts"
+import * as NodeProcess from "../../src/programs/measure/bench/NodeProcess.ts"
 import type { Crowd } from "./Crowd.ts"
 import type { Machines } from "./Machines.ts"
 

@@ -1,6 +1,6 @@
 /** The result of a scenario: measurements, goals and violated guarantees. */
-import { type Distribution, distribution } from "../../../cli/Figures.ts"
-import type { Tally } from "../Audit.ts"
+import { type Distribution, distribution } from "../../src/programs/cli/Figures.ts"
+import type { Tally } from "../../src/programs/measure/bench/Audit.ts"
 
 export interface Goal {
   readonly name: string

@@ -1,6 +1,6 @@
 /** The worlds that the benchmark runs. Their rules are in `bench/world/rules.mjs`. */
 import { Effect } from "effect"
-import { BenchError } from "../NodeProcess.ts"
+import { BenchError } from "../../src/programs/measure/bench/NodeProcess.ts"
 
 export interface Row {
   readonly name: string

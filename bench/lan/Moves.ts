@@ -4,10 +4,10 @@
  * undisturbed.
  */
 import { Duration, Effect } from "effect"
-import type { Status } from "../../../../protocol/Status.ts"
-import * as Figures from "../../../cli/Figures.ts"
-import * as Audit from "../Audit.ts"
-import * as Lineage from "../Lineage.ts"
+import * as Figures from "../../src/programs/cli/Figures.ts"
+import * as Audit from "../../src/programs/measure/bench/Audit.ts"
+import * as Lineage from "../../src/programs/measure/bench/Lineage.ts"
+import type { Status } from "../../src/protocol/Status.ts"
 import * as Finding from "./Finding.ts"
 import { hostOf, type LanCluster, others, untilOneHost } from "./LanCluster.ts"
 import * as Undone from "./Undone.ts"

@@ -2,9 +2,9 @@
  * Counts acknowledged inputs that were undone, either by healing a partition or by a new host that could not wait for
  * an unreachable node.
  */
-import type { Status } from "../../../../protocol/Status.ts"
-import type { Tally } from "../Audit.ts"
-import * as BotAccounts from "../BotAccounts.ts"
+import type { Tally } from "../../src/programs/measure/bench/Audit.ts"
+import * as BotAccounts from "../../src/programs/measure/bench/BotAccounts.ts"
+import type { Status } from "../../src/protocol/Status.ts"
 import type { LanCluster } from "./LanCluster.ts"
 
 /** The undone inputs and reported losses so far, by node index. */

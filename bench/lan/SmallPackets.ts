@@ -4,12 +4,12 @@
  * healing.
  */
 import { Duration, Effect, Random } from "effect"
-import type { Status } from "../../../../protocol/Status.ts"
-import * as Figures from "../../../cli/Figures.ts"
-import * as Audit from "../Audit.ts"
-import * as Lineage from "../Lineage.ts"
-import * as NodeProcess from "../NodeProcess.ts"
-import * as Faults from "./Faults.ts"
+import * as Figures from "../../src/programs/cli/Figures.ts"
+import * as Audit from "../../src/programs/measure/bench/Audit.ts"
+import * as Faults from "../../src/programs/measure/bench/lan/Faults.ts"
+import * as Lineage from "../../src/programs/measure/bench/Lineage.ts"
+import * as NodeProcess from "../../src/programs/measure/bench/NodeProcess.ts"
+import type { Status } from "../../src/protocol/Status.ts"
 import * as Finding from "./Finding.ts"
 import { hostOf, type LanCluster, others, untilOneHost } from "./LanCluster.ts"
 import * as Undone from "./Undone.ts"

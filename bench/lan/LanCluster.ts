@@ -1,10 +1,10 @@
 /** The cluster that all scenarios run on: real nodes in network namespaces, with functions that wait for it. */
 import { Effect } from "effect"
-import type { Status } from "../../../../protocol/Status.ts"
-import * as BenchCluster from "../BenchCluster.ts"
-import * as Lineage from "../Lineage.ts"
-import * as NodeProcess from "../NodeProcess.ts"
-import * as LanNetwork from "./LanNetwork.ts"
+import * as BenchCluster from "../../src/programs/measure/bench/BenchCluster.ts"
+import * as LanNetwork from "../../src/programs/measure/bench/lan/LanNetwork.ts"
+import * as Lineage from "../../src/programs/measure/bench/Lineage.ts"
+import * as NodeProcess from "../../src/programs/measure/bench/NodeProcess.ts"
+import type { Status } from "../../src/protocol/Status.ts"
 
 export interface LanCluster extends BenchCluster.BenchCluster {
   readonly network: LanNetwork.LanNetwork

@@ -2,8 +2,8 @@
 import * as CliOptions from "@effect/cli/Options"
 import * as FileSystem from "@effect/platform/FileSystem"
 import { Effect, Random, Scope } from "effect"
-import { loopback } from "../BenchCluster.ts"
-import * as NodeProcess from "../NodeProcess.ts"
+import { loopback } from "../../src/programs/measure/bench/BenchCluster.ts"
+import * as NodeProcess from "../../src/programs/measure/bench/NodeProcess.ts"
 
 export interface Options {
   readonly runners: number

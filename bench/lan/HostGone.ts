@@ -3,10 +3,10 @@
  * suspended or unplugged host takes to rejoin.
  */
 import { Duration, Effect, Random } from "effect"
-import * as Figures from "../../../cli/Figures.ts"
-import * as Audit from "../Audit.ts"
-import * as Lineage from "../Lineage.ts"
-import * as NodeProcess from "../NodeProcess.ts"
+import * as Figures from "../../src/programs/cli/Figures.ts"
+import * as Audit from "../../src/programs/measure/bench/Audit.ts"
+import * as Lineage from "../../src/programs/measure/bench/Lineage.ts"
+import * as NodeProcess from "../../src/programs/measure/bench/NodeProcess.ts"
 import * as Finding from "./Finding.ts"
 import { hostOf, type LanCluster, others, untilOneHost } from "./LanCluster.ts"
 import * as Undone from "./Undone.ts"

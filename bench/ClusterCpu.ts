@@ -1,14 +1,14 @@
 /** `hostless bench cluster-cpu`: the CPU time of three runners and two gateways, beside those of another version. */
 import { Command, Options } from "@effect/cli"
 import { Effect } from "effect"
-import * as ExitCode from "../../cli/ExitCode.ts"
-import * as Figures from "../../cli/Figures.ts"
-import * as OptionChecks from "../../cli/OptionChecks.ts"
-import * as Against from "./Against.ts"
+import * as ExitCode from "../src/programs/cli/ExitCode.ts"
+import * as Figures from "../src/programs/cli/Figures.ts"
+import * as OptionChecks from "../src/programs/cli/OptionChecks.ts"
+import * as Against from "../src/programs/measure/bench/Against.ts"
+import type { NodeProcess } from "../src/programs/measure/bench/NodeProcess.ts"
 import * as Crowd from "./cluster/Crowd.ts"
 import * as Machines from "./cluster/Machines.ts"
 import * as Rounds from "./cluster/Rounds.ts"
-import type { NodeProcess } from "./NodeProcess.ts"
 
 const options = {
   rooms: OptionChecks.count("rooms", 0, 900, 0, "number of Gather rooms; 0 measures an idle cluster"),

@@ -5,21 +5,21 @@
  */
 import { Command, Options } from "@effect/cli"
 import { Effect } from "effect"
-import * as ExitCode from "../../cli/ExitCode.ts"
-import * as Figures from "../../cli/Figures.ts"
-import * as OptionChecks from "../../cli/OptionChecks.ts"
+import * as ExitCode from "../src/programs/cli/ExitCode.ts"
+import * as Figures from "../src/programs/cli/Figures.ts"
+import * as OptionChecks from "../src/programs/cli/OptionChecks.ts"
+import * as Faults from "../src/programs/measure/bench/lan/Faults.ts"
+import * as LanNetwork from "../src/programs/measure/bench/lan/LanNetwork.ts"
+import { BenchError } from "../src/programs/measure/bench/NodeProcess.ts"
 import * as Bridge from "./lan/Bridge.ts"
 import * as Cut from "./lan/Cut.ts"
-import * as Faults from "./lan/Faults.ts"
 import type { Finding } from "./lan/Finding.ts"
 import * as HostGone from "./lan/HostGone.ts"
 import * as LanCluster from "./lan/LanCluster.ts"
-import * as LanNetwork from "./lan/LanNetwork.ts"
 import * as Moves from "./lan/Moves.ts"
 import * as SmallPackets from "./lan/SmallPackets.ts"
 import * as Starved from "./lan/Starved.ts"
 import * as Watch from "./lan/Watch.ts"
-import { BenchError } from "./NodeProcess.ts"
 
 export interface Report {
   readonly nodes: number

@@ -1,16 +1,16 @@
 /** `hostless bench cluster`: the cost of rooms on runners and gateways, and what happens to them when runners fail. */
 import { Command, Options } from "@effect/cli"
 import { Effect, Option, Struct } from "effect"
-import { Gather } from "../../../showcase/games/gather/Gather.ts"
-import * as ExitCode from "../../cli/ExitCode.ts"
-import * as Figures from "../../cli/Figures.ts"
-import * as OptionChecks from "../../cli/OptionChecks.ts"
+import * as ExitCode from "../src/programs/cli/ExitCode.ts"
+import * as Figures from "../src/programs/cli/Figures.ts"
+import * as OptionChecks from "../src/programs/cli/OptionChecks.ts"
+import * as Others from "../src/programs/measure/bench/hosted/Others.ts"
+import { BenchError, type NodeProcess } from "../src/programs/measure/bench/NodeProcess.ts"
+import { Gather } from "../src/showcase/games/gather/Gather.ts"
 import * as Colyseus from "./cluster/Colyseus.ts"
 import * as Crowd from "./cluster/Crowd.ts"
 import * as Machines from "./cluster/Machines.ts"
 import * as Rounds from "./cluster/Rounds.ts"
-import * as Others from "./hosted/Others.ts"
-import { BenchError, type NodeProcess } from "./NodeProcess.ts"
 
 const options = {
   runners: OptionChecks.count("runners", 1, 16, 3, "number of runners"),

@@ -1,11 +1,11 @@
 /** Runs the same load and kills against Colyseus, with its Redis presence and driver. */
 import { Effect, Exit, Random, Scope } from "effect"
 import { fileURLToPath } from "node:url"
-import * as ChildNode from "../../../cli/ChildNode.ts"
-import * as Figures from "../../../cli/Figures.ts"
-import * as AskedProcess from "../hosted/AskedProcess.ts"
-import * as Others from "../hosted/Others.ts"
-import { BenchError } from "../NodeProcess.ts"
+import * as ChildNode from "../../src/programs/cli/ChildNode.ts"
+import * as Figures from "../../src/programs/cli/Figures.ts"
+import * as AskedProcess from "../../src/programs/measure/bench/hosted/AskedProcess.ts"
+import * as Others from "../../src/programs/measure/bench/hosted/Others.ts"
+import { BenchError } from "../../src/programs/measure/bench/NodeProcess.ts"
 import { seat } from "./Crowd.ts"
 import { cores } from "./Rounds.ts"
 

@@ -1,12 +1,12 @@
 /** `hostless bench start`: how long a lone node takes from the start of its process to its first tick. */
 import { Command, Options } from "@effect/cli"
 import { Effect } from "effect"
-import * as ExitCode from "../../cli/ExitCode.ts"
-import * as Figures from "../../cli/Figures.ts"
-import * as OptionChecks from "../../cli/OptionChecks.ts"
-import * as Against from "./Against.ts"
-import * as BenchCluster from "./BenchCluster.ts"
-import * as NodeProcess from "./NodeProcess.ts"
+import * as ExitCode from "../src/programs/cli/ExitCode.ts"
+import * as Figures from "../src/programs/cli/Figures.ts"
+import * as OptionChecks from "../src/programs/cli/OptionChecks.ts"
+import * as Against from "../src/programs/measure/bench/Against.ts"
+import * as BenchCluster from "../src/programs/measure/bench/BenchCluster.ts"
+import * as NodeProcess from "../src/programs/measure/bench/NodeProcess.ts"
 
 const options = {
   starts: OptionChecks.count("starts", 1, 10_000, 10, "number of starts"),

@@ -5,12 +5,12 @@
 import { Command, Options } from "@effect/cli"
 import { Console, Duration, Effect } from "effect"
 import { mkdirSync, writeFileSync } from "node:fs"
-import { fileName } from "../../../layers/network/identity/NodeIdentityKept.ts"
-import * as ExitCode from "../../cli/ExitCode.ts"
-import * as Figures from "../../cli/Figures.ts"
-import * as OptionChecks from "../../cli/OptionChecks.ts"
-import * as BenchCluster from "./BenchCluster.ts"
-import * as NodeProcess from "./NodeProcess.ts"
+import { fileName } from "../src/layers/network/identity/NodeIdentityKept.ts"
+import * as ExitCode from "../src/programs/cli/ExitCode.ts"
+import * as Figures from "../src/programs/cli/Figures.ts"
+import * as OptionChecks from "../src/programs/cli/OptionChecks.ts"
+import * as BenchCluster from "../src/programs/measure/bench/BenchCluster.ts"
+import * as NodeProcess from "../src/programs/measure/bench/NodeProcess.ts"
 import * as Trend from "./Trend.ts"
 
 /** The nodes that get replaced: the host and its successor. */

@@ -1,11 +1,11 @@
 /** `hostless bench undisturbed`: runs a cluster without faults, so that any host change is a false takeover. */
 import { Command, Options } from "@effect/cli"
 import { Duration, Effect } from "effect"
-import * as ExitCode from "../../cli/ExitCode.ts"
-import * as Figures from "../../cli/Figures.ts"
-import * as OptionChecks from "../../cli/OptionChecks.ts"
-import * as BenchCluster from "./BenchCluster.ts"
-import { BenchError } from "./NodeProcess.ts"
+import * as ExitCode from "../src/programs/cli/ExitCode.ts"
+import * as Figures from "../src/programs/cli/Figures.ts"
+import * as OptionChecks from "../src/programs/cli/OptionChecks.ts"
+import * as BenchCluster from "../src/programs/measure/bench/BenchCluster.ts"
+import { BenchError } from "../src/programs/measure/bench/NodeProcess.ts"
 
 const options = {
   nodes: OptionChecks.nodes(2),

@@ -73,7 +73,7 @@ const colyseus = async () => {
 const theirs = await templateOf(other)
 const ours = await templateOf(root)
 const servers = {
-  other: theirs("game.ts", "--storage", "raft"),
+  other: theirs("game.ts"),
   built: ours("dist-node/main.js"),
   source: ours("game.ts"),
   ...existsSync(colyseusPackages) && { colyseus: await colyseus() }

@@ -56,7 +56,7 @@ const servers = {
   boardgame: { checkout: here, command: () => [at("../hosted/boardgameServer.mjs"), url] },
   other: { checkout: other, command: serve(other, () => ["--storage", url]) },
   postgres: { checkout: here, command: serve(here, () => ["--storage", url]) },
-  embedded: { checkout: here, command: serve(here, (project) => ["--storage", "raft", "--data-dir", project]) },
+  embedded: { checkout: here, command: serve(here, (project) => ["--storage", "embedded", "--data-dir", project]) },
   floor: { checkout: here, command: (_, name) => [at("floor.mjs"), url, name] }
 }
 

@@ -13,7 +13,7 @@ import { parseArgs } from "node:util"
 const { positionals: [study], values: options } = parseArgs({
   allowPositionals: true,
   options: {
-    servers: { type: "string", default: "memory,disk,raft" },
+    servers: { type: "string", default: "memory,disk,embedded" },
     postgres: { type: "string" },
     against: { type: "string" },
     players: { type: "string" },
@@ -65,11 +65,11 @@ const serveFlags = (kind, project, rooms) => {
   const storage = {
     memory: { election: "bully" },
     disk: { election: "bully", "data-dir": join(project, "data") },
-    raft: { "data-dir": join(project, "data"), storage: "raft" },
+    embedded: { "data-dir": join(project, "data") },
     postgres: options.postgres && { storage: options.postgres }
   }[kind]
   if (storage === undefined) {
-    throw new Error("--servers takes colyseus, memory, disk, raft, and postgres with --postgres URL.")
+    throw new Error("--servers takes colyseus, memory, disk, embedded, and postgres with --postgres URL.")
   }
   return Object.entries({
     ...storage,

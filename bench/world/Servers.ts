@@ -53,9 +53,7 @@ const load = <Module>(file: string): Effect.Effect<Module, BenchError> =>
     try: () => import(/* @vite-ignore */ Others.fileOf(file).href) as Promise<Module>,
     catch: (error) =>
       new BenchError({
-        detail: `The world needs a clone of hostless. Run "npm run build" and "npm ci --prefix bench/hosted" there. ${
-          String(error)
-        }`
+        detail: `Cannot load the world. Run "npm run build" and "npm ci --prefix bench/hosted". ${String(error)}`
       })
   })
 

@@ -66,7 +66,7 @@ export const ofCommands: Record<string, Message> = {
       (await run(["replay", "export", "--data-dir", data])).stderr,
       "To reach a server with a storage, omit --data-dir"
     )
-    const { code, stderr } = await run(["serve", "--storage", "raft", "--data-dir", data, "--journal-keep", "1GB"])
+    const { code, stderr } = await run(["serve", "--storage", "embedded", "--data-dir", data, "--journal-keep", "1GB"])
     assert.equal(code, 1)
     return stderr
   },

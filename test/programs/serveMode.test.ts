@@ -39,13 +39,13 @@ const parse = async (line: string, chosen: Chosen): Promise<Asked> => {
 /** The server for these options, or the reason why there is none. */
 const served = async (line: string, chosen: Chosen = own): Promise<string> => {
   const mode = modeOf(await parse(line, chosen), chosen)
-  if (mode._tag === "stored") return "url" in mode.storage ? "PostgreSQL" : "embedded"
+  if (mode._tag === "stored") return mode.storage === "embedded" ? "embedded" : "PostgreSQL"
   return mode._tag === "peers" ? "peers" : mode.detail
 }
 
 /** Without `--storage`, with PostgreSQL and with the embedded storage. A refusal must name the option. */
 const onEach = (option: string): Promise<ReadonlyArray<string>> =>
-  Promise.all(["", postgres, "--storage raft"].map(async (storage) => {
+  Promise.all(["", postgres, "--storage embedded"].map(async (storage) => {
     const result = await served(`${option} ${storage}`)
     return result.includes(option.split(/[ =]/)[0]!) ? "refused" : result
   }))
@@ -124,8 +124,12 @@ it.each<[string, Chosen]>([
   ["built-in", { game: games["gather"]! }],
   ["committed", { game: games["raftian"]!, file: "game.ts" }]
 ])("a %s game runs among peers unless it is given a storage", async (_, chosen) => {
-  const all = await Promise.all(["", "--share", postgres, "--storage raft"].map((line) => served(line, chosen)))
+  const all = await Promise.all(["", "--share", postgres, "--storage embedded"].map((line) => served(line, chosen)))
   assert.deepEqual(all, ["peers", "peers", "PostgreSQL", "embedded"])
+})
+
+it("--storage raft is another name for the embedded storage", async () => {
+  assert.strictEqual(await served("--storage raft", { game: games["gather"]! }), "embedded")
 })
 
 describe("a peer cluster", () => {

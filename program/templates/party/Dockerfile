@@ -11,7 +11,7 @@ WORKDIR /app
 COPY package.json package-lock.json ./
 COPY vendor vendor
 RUN npm ci --omit=dev
-# With GAME_STORAGE=raft, matches are saved here. Mount a volume at /app/data.
+# With GAME_STORAGE=embedded, matches are saved here. Mount a volume at /app/data.
 RUN install -d -o 1000 -g 1000 data
 COPY --from=build /app/dist dist
 COPY --from=build /app/dist-node dist-node

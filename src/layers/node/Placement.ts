@@ -10,7 +10,6 @@ import type { Storage } from "../server/storage/StorageAddress.ts"
 import type { RunnerOptions } from "./ClusterNode.ts"
 import * as EmbeddedStorage from "./directory/EmbeddedStorage.ts"
 import * as OwnAddress from "./OwnAddress.ts"
-import { StartError } from "./StartChecks.ts"
 
 interface Given {
   readonly dataDir: Option.Option<string>
@@ -22,36 +21,15 @@ interface Given {
 
 type Placement = Pick<RunnerOptions, "address" | "advertise" | "linkPort" | "storage">
 
-const listRefused = new StartError({
-  detail:
-    "Runners no longer share a Raft storage, so --storage takes no list of voters. Stop all runners, and move their "
-    + "rooms with \"hostless convert\". Then give several runners --storage postgres://…, or a single server --storage raft."
-})
-
-/** Where the runner listens. `asked` is its `--ip`. A list in `--storage` may name this runner, and no other. */
-const placeOf = Effect.fnUntraced(function*(asked: string, given: Given): Effect.fn.Return<Place, StartError> {
-  const advertised = Option.getOrNull(Option.map(given.advertise, StaticPlaces.parse))
-  const list = Option.isSome(given.storage) && "voters" in given.storage.value ? given.storage.value.voters : []
-  const [listed, ...others] = list.map((text) => StaticPlaces.parse(text)!)
-  if (others.length > 0) return yield* listRefused
-  const listedPort = listed?.port ?? usualPorts.linksTcp
-  if (advertised !== null) {
-    if (listed !== undefined && listed.host !== advertised.host) return yield* listRefused
-    const port = advertised.port === null ? listedPort : usualPorts.linksTcp
-    return { address: asked, port: Option.getOrElse(given.linkPort, () => port) }
-  }
-  const port = Option.getOrElse(given.linkPort, () => listedPort)
-  if (listed !== undefined) {
-    const isOwn = (address: string) => asked === Networks.everywhere ? Networks.own()(address) : address === asked
-    const own = (yield* StaticPlaces.resolve(listed, port)).find(({ address }) => isOwn(address))
-    return own !== undefined && port === listedPort ? own : yield* listRefused
-  }
-  if (asked !== Networks.everywhere) return { address: asked, port }
-  return Option.isNone(given.storage) ? { address: "127.0.0.1", port } : localOf({ address: asked, port })
-})
+/** Where the runner listens. `asked` is its `--ip`. */
+const placeOf = (asked: string, { advertise, linkPort, storage }: Given): Place => {
+  const place = { address: asked, port: Option.getOrElse(linkPort, () => usualPorts.linksTcp) }
+  if (Option.isSome(advertise) || asked !== Networks.everywhere) return place
+  return Option.isNone(storage) ? { ...place, address: "127.0.0.1" } : localOf(place)
+}
 
 const storageOf = ({ dataDir, storage }: Given): Effect.Effect<RunnerOptions["storage"]> =>
-  Option.isSome(storage) && "url" in storage.value
+  Option.isSome(storage) && storage.value !== "embedded"
     ? Effect.succeed(storage.value)
     : Effect.map(
       Option.match(dataDir, { onSome: Effect.succeed, onNone: () => EmbeddedStorage.defaultDirectory }),
@@ -61,9 +39,8 @@ const storageOf = ({ dataDir, storage }: Given): Effect.Effect<RunnerOptions["st
 const portsTried = 64
 
 /** Whether others count on the runner's port. Something forwards an advertised port to the usual one. */
-const hasFixedPort = ({ advertise, linkPort, storage }: Given): boolean =>
-  Option.isSome(linkPort) || Option.exists(advertise, (text) => StaticPlaces.parse(text)?.port != null) ||
-  (Option.isNone(advertise) && Option.exists(storage, (one) => "voters" in one && one.voters.length > 0))
+const hasFixedPort = ({ advertise, linkPort }: Given): boolean =>
+  Option.isSome(linkPort) || Option.exists(advertise, (text) => StaticPlaces.parse(text)?.port != null)
 
 /**
  * Runs a runner at its place, once it has its port. Without `--ip` and `--storage`, it listens on loopback. A `server` has
@@ -75,7 +52,7 @@ const hasFixedPort = ({ advertise, linkPort, storage }: Given): boolean =>
 export const placed = Effect.fnUntraced(
   function*<E, R>(role: "runner" | "server", asked: Given, run: (placement: Placement) => Effect.Effect<void, E, R>) {
     const given = { ...asked, linkPort: Option.filter(asked.linkPort, (port) => port !== 0) }
-    const { address, port } = yield* placeOf(yield* OwnAddress.find(Option.getOrUndefined(given.ip)), given)
+    const { address, port } = placeOf(yield* OwnAddress.find(Option.getOrUndefined(given.ip)), given)
     const storage = yield* storageOf(given)
     const others = hasFixedPort(given) ? [] : Arr.range(port + 1, port + portsTried - 1)
     const listener = role === "server" && !("url" in storage)

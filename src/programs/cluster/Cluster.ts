@@ -91,14 +91,14 @@ const runnerOptions = {
 
 const needsDatabase = new NodeProgram.StartError({
   detail: "Runners and gateways need PostgreSQL: give the runners --storage postgres://…. "
-    + "Without a database, run \"hostless serve --storage raft\", which is a runner and a gateway in one process. "
+    + "Without a database, run \"hostless serve --storage embedded\", which is a runner and a gateway in one process. "
     + "It continues a single runner's rooms, given the same --game, --cluster and --data-dir. "
     + "Move those of several voters with \"hostless convert\"."
 })
 
 export const runner = Command.make("runner", runnerOptions, (given) =>
   Effect.gen(function*() {
-    if (!Option.exists(given.storage, (storage) => "url" in storage)) return yield* needsDatabase
+    if (!Option.exists(given.storage, (storage) => storage !== "embedded")) return yield* needsDatabase
     const options = yield* shared(given)
     const { version } = options.game
     if (Option.exists(given.undoVersion, (undone) => undone <= version)) {
@@ -166,7 +166,7 @@ const needsProof = new NodeProgram.StartError({
 export const gateway = Command.make("gateway", gatewayOptions, (given) =>
   Effect.gen(function*() {
     const storage = Option.getOrUndefined(given.storage)
-    if (storage !== undefined && !("url" in storage)) return yield* needsDatabase
+    if (storage === "embedded") return yield* needsDatabase
     if (storage === undefined && given.join === undefined) return yield* needsProof
     yield* NodeProgram.checkScene(given.scene)
     yield* NodeProgram.checkApp(given.app)

@@ -7,14 +7,20 @@ import { type SignIn, signIns } from "../../protocol/Stores.ts"
 import * as OptionChecks from "../cli/OptionChecks.ts"
 import { StartError } from "../node/NodeProgram.ts"
 
+const unknownStorage =
+  "--storage takes embedded or postgres://USER:PASSWORD@HOST:PORT/DATABASE, and so does GAME_STORAGE."
+
+const listRefused =
+  "Runners no longer share a Raft storage, so --storage (or GAME_STORAGE) takes no list of voters. Stop all runners, and move their "
+  + "rooms with \"hostless convert\". Then give several runners --storage postgres://…, or a single server --storage embedded."
+
 /** The error does not echo the value, which may contain a password. */
 export const storage = (description: string) =>
   OptionChecks.optional(
     OptionChecks.parsedOption(
       Options.withFallbackConfig(Options.text("storage"), Config.string("GAME_STORAGE")),
       StorageAddress.parse,
-      () =>
-        "--storage takes postgres://USER:PASSWORD@HOST:PORT/DATABASE, or raft for the embedded storage, and so does GAME_STORAGE."
+      (text) => /^raft:/i.test(text) ? listRefused : unknownStorage
     ),
     "URL",
     description

@@ -32,7 +32,7 @@ const convert = Effect.fnUntraced(function*(given: Command.Command.ParseConfig<t
   const { cluster } = given
   const dataDir = Option.getOrNull(given.dataDir)
   const storage = Option.getOrNull(given.storage)
-  const url = storage !== null && "url" in storage ? storage.url : null
+  const url = storage !== null && storage !== "embedded" ? storage.url : null
   if ((dataDir === null) === (url === null)) {
     return yield* new StartError({
       detail: "Give either --data-dir DIR for one server, or --storage postgres://… (or GAME_STORAGE) for any number."

@@ -80,7 +80,7 @@ export const of = (asked: Asked, selectedBy: string | null): OwnPeers | null => 
         ]
         : [],
       `For a single server with new rooms, ${
-        selectedBy === null ? "add --storage raft" : "remove the peer cluster's options"
+        selectedBy === null ? "add --storage embedded" : "remove the peer cluster's options"
       } instead.`
     ].join("\n")
   }

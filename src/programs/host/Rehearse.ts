@@ -227,7 +227,7 @@ export const command = Command.make("rehearse", options, (given) =>
       return yield* new RehearsalError({ detail: "Give only one of --url and --data-dir." })
     }
     const storage = Option.getOrNull(given.storage)
-    const database = storage !== null && "url" in storage && Option.isNone(given.dataDir) ? storage.url : null
+    const database = storage !== null && storage !== "embedded" && Option.isNone(given.dataDir) ? storage.url : null
     const game = yield* gameOf(given.game)
     const judge = judgeOf(game, yield* Clock.currentTimeMillis)
     const directory = Option.getOrNull(given.dataDir) ?? (yield* (yield* runners).defaultDirectory)

@@ -118,7 +118,7 @@ const serve = (asked: Asked) =>
       if (storage === undefined) {
         yield* ServerStart.refuseStoredRooms(place, selectedBy)
         yield* ServerStart.refuseOtherGames({ ...place, game }, Option.getOrUndefined(given.newGame))
-      } else if (!("url" in storage)) yield* ServerStart.refusePeerRooms(place, Option.isSome(asked.storage))
+      } else if (storage === "embedded") yield* ServerStart.refusePeerRooms(place, Option.isSome(asked.storage))
     }
     const problem = own?.problem(Invitations.isAvailable(asked)) ?? null
     if (problem !== null) return yield* new NodeProgram.StartError({ detail: problem })
@@ -138,7 +138,7 @@ const serve = (asked: Asked) =>
       gameArgument: given.game.file ?? game.name,
       address,
       privacy,
-      storage: storage && ("url" in storage ? "PostgreSQL" : "embedded"),
+      storage: storage && (storage === "embedded" ? storage : "PostgreSQL"),
       selectedBy
     }
     const archive = yield* Hosting.archiveOf(node, storage)

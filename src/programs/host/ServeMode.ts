@@ -2,13 +2,13 @@
 import { Option } from "effect"
 import { isLoopback } from "../../layers/network/sockets/Networks.ts"
 import { isRemoteOrigin } from "../../layers/network/sockets/RequestChecks.ts"
-import * as StorageAddress from "../../layers/server/storage/StorageAddress.ts"
+import type { Storage } from "../../layers/server/storage/StorageAddress.ts"
 import { quoted } from "../play/List.ts"
 import type { Chosen } from "../rules/OwnGame.ts"
 import type { Asked } from "./ServeOptions.ts"
 
 export type Mode =
-  | { readonly _tag: "stored"; readonly storage: StorageAddress.Storage }
+  | { readonly _tag: "stored"; readonly storage: Storage }
   /** `selectedBy` is null for a game that runs on peers by default. */
   | { readonly _tag: "peers"; readonly selectedBy: string | null }
   | { readonly _tag: "refused"; readonly detail: string }
@@ -120,7 +120,7 @@ const openedBy = (asked: Asked): string | null => {
 
 const refused = (detail: string): Mode => ({ _tag: "refused", detail })
 
-const onStorage = (asked: Asked, storage: StorageAddress.Storage): Mode => {
+const onStorage = (asked: Asked, storage: Storage): Mode => {
   const ofPeers = firstWith(asked, "peers")
   if (ofPeers !== null) {
     const reason = Option.isSome(asked.journalKeep)
@@ -130,7 +130,7 @@ const onStorage = (asked: Asked, storage: StorageAddress.Storage): Mode => {
       `${ofPeers} is for a peer cluster, and cannot be combined with --storage (or GAME_STORAGE). Remove one of them.${reason}`
     )
   }
-  if ("url" in storage) return { _tag: "stored", storage }
+  if (storage !== "embedded") return { _tag: "stored", storage }
   if (firstWith(asked, "unsynced") !== null) {
     return refused(
       "--journal-sync off cannot be combined with the embedded storage, for which moves always wait. Remove it."
@@ -154,7 +154,7 @@ export const modeOf = (asked: Asked, { file, game }: Chosen): Mode => {
   const selectedBy = firstWith(asked, "peers", "links", "unsynced", "invitation")
   if (selectedBy !== null) return { _tag: "peers", selectedBy }
   const opening = Option.isNone(asked.dataDir) ? openedBy(asked) : null
-  if (opening === null) return { _tag: "stored", storage: StorageAddress.parse("raft")! }
+  if (opening === null) return { _tag: "stored", storage: "embedded" }
   const command = `  hostless serve ${quoted(file)} …`
   return refused([
     `With ${opening}, other machines can reach this server, so it needs a lasting place for its rooms. `

@@ -42,7 +42,7 @@ export const options = {
   ),
   transport: NodeOptions.transportIfGiven("udp"),
   storage: ClusterOptions.storage(
-    "where the rooms are saved: postgres://… for any number of servers, or raft for the embedded storage of one (or GAME_STORAGE; default: the embedded storage for your own game; a peer cluster for a built-in or committed game, or with an option such as --election, --peer or --transport)"
+    "where the rooms are saved: postgres://… for any number of servers, or embedded for a single one (or GAME_STORAGE; default: the embedded storage for your own game; a peer cluster for a built-in or committed game, or with an option such as --election, --peer or --transport)"
   ),
   newGame: ClusterOptions.newGame,
   without: ClusterOptions.without,

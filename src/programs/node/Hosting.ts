@@ -66,7 +66,7 @@ export const archiveOf = Effect.fnUntraced(
   function*(options: LanNode.Options, storage?: Storage): Effect.fn.Return<Layer.Layer<never, ClusterStorageError>> {
     if (!isProxied(options) && (storage === undefined || options.app === undefined)) return Layer.empty
     const cluster = `${options.game.name}/${options.cluster}`
-    if (storage !== undefined && "url" in storage) {
+    if (storage !== undefined && storage !== "embedded") {
       const { layer } = yield* Effect.promise(() =>
         import("../../layers/server/storage/postgres/PageArchivePostgres.ts")
       )

@@ -77,17 +77,13 @@ const serve = Effect.fnUntraced(function*(onStart: OnStart) {
   return yield* Effect.never
 })
 
-/** Whether the other processes are told this one's address, instead of reading it from the storage. */
-const isListed = ({ advertise, storage }: Settings): boolean =>
-  advertise !== undefined || ("voters" in storage && storage.voters.length > 0)
-
 const runAt = (settings: Settings, mount: MountPoint, onStart: OnStart) =>
   placed(
     "server",
     {
       storage: Option.some(settings.storage),
       dataDir: Option.fromNullable(settings.dataDir),
-      ip: Option.fromNullable(settings.ip ?? (isListed(settings) ? undefined : "127.0.0.1")),
+      ip: Option.fromNullable(settings.ip ?? (settings.advertise === undefined ? "127.0.0.1" : undefined)),
       linkPort: Option.fromNullable(settings.linkPort),
       advertise: Option.fromNullable(settings.advertise)
     },
@@ -119,7 +115,9 @@ const runNode = Effect.fnUntraced(
   function*(settings: Settings, mount: MountPoint, onStart: OnStart): Effect.fn.Return<void, Error> {
     const { cluster, dataDir, game, storage } = settings
     // `settingsOf` has refused the embedded storage without a directory.
-    if (!("url" in storage)) yield* ServerStart.refusePeerRooms({ dataDir: dataDir!, game: game.name, cluster }, true)
+    if (storage === "embedded") {
+      yield* ServerStart.refusePeerRooms({ dataDir: dataDir!, game: game.name, cluster }, true)
+    }
     yield* runAt(settings, mount, onStart)
   }
 )

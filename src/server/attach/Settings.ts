@@ -51,7 +51,7 @@ const checks: Readonly<Record<keyof AttachOptions, Check>> = {
   ],
   path: ["a path such as /game", textThat((text) => /^(?:\/[\w@~-][\w@~.-]*)+\/?$/.test(text))],
   storage: [
-    "postgres://USER:PASSWORD@HOST:PORT/DATABASE, or raft for the embedded storage",
+    "embedded or postgres://USER:PASSWORD@HOST:PORT/DATABASE",
     textThat(StorageAddress.parse)
   ],
   dataDir: anyText,
@@ -133,7 +133,7 @@ const completed = (given: Readonly<Record<string, unknown>>): AttachOptions => {
 }
 
 const problemOf = ({ dataDir, game, hooks = {}, storage, undoVersion }: Settings): string | null => {
-  if ("voters" in storage && dataDir === undefined) {
+  if (storage === "embedded" && dataDir === undefined) {
     return "Set the option storage (or GAME_STORAGE) to a PostgreSQL address, or dataDir for the embedded storage."
   }
   if (undoVersion !== undefined && undoVersion <= game.version) {
@@ -162,7 +162,7 @@ export const settingsOf = <G extends AnyGame>(given: AttachOptions<G>): Settings
     originAliases,
     cluster: options.cluster ?? ClusterConfig.defaults.cluster,
     key: options.key?.toLowerCase(),
-    storage: StorageAddress.parse(options.storage ?? "raft")!,
+    storage: StorageAddress.parse(options.storage ?? "embedded")!,
     invitation: options.invitation === undefined ? undefined : Either.getOrThrow(Invitation.parse(options.invitation))
   }
   const problem = problemOf(settings)

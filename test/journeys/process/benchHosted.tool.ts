@@ -10,7 +10,7 @@ const bench = (...args: Array<string>) =>
 
 it("measures a storage, another build and the floor under one load", async () => {
   const load = "--rooms 1 --players 2 --warm-up 1 --seconds 3 --json".split(" ")
-  const { stdout } = await bench(...load, "--storage", "raft", "--against", root, "--beside", "ws,floor")
+  const { stdout } = await bench(...load, "--storage", "embedded", "--against", root, "--beside", "ws,floor")
   const { beside } = JSON.parse(stdout)
   assert.deepEqual(beside.slice(1).map(({ name }: { name: string }) => name), ["--storage", "ws", "floor"])
   for (const { latencyMs, name } of beside) assert.isAbove(latencyMs.p50, 0, name)

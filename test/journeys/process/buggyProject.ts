@@ -72,7 +72,7 @@ export const buggyServers = async (kind: Kind, count: number, moreArgs: Readonly
         bully: withoutMajority,
         UDP: [...withoutMajority, "--transport", "udp"],
         committed: listed(addresses),
-        runners: ["--storage", database ?? "raft"]
+        runners: ["--storage", database ?? "embedded"]
       }[kind],
       ...moreArgs
     ]

@@ -11,7 +11,7 @@ test.skipIf(!hasPostgres)(
 test("an erased account is in no byte of a single server's storage", async () => {
   const { erase, lan, play, start } = project(true)
   const [address, directory] = [lan.nextAddress(), temporaryDirectory()]
-  const node = await start(address, "serve", "--storage", "raft", "--data-dir", directory)
+  const node = await start(address, "serve", "--storage", "embedded", "--data-dir", directory)
   await ready(node)
   await play(node)
   assert.isNotEmpty(filesWith(erased, directory))

@@ -6,7 +6,7 @@ import { eventually, Lan, node, program, Run, temporaryDirectory } from "./nodes
 const key = "0123456789abcdef".repeat(2)
 const env = { GAME_QUIET: "0", GAME_KEY: key }
 
-describe.each([[[]], [["--storage", "raft"]]])("serve %j", (storage) => {
+describe.each([[[]], [["--storage", "embedded"]]])("serve %j", (storage) => {
   const command = () => ["serve", "--game", "gather", "--data-dir", temporaryDirectory(), ...storage]
 
   test.skipIf(!has("script"))("prints two links and no log in a terminal", async () => {

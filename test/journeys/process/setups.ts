@@ -91,7 +91,7 @@ export const setup = async (
     }
     const dataDir = () => ["--data-dir", join(disks[at]!, "data")]
     const own = name === "one server"
-      ? ["serve", "--storage", "raft", ...dataDir()]
+      ? ["serve", "--storage", "embedded", ...dataDir()]
       : name === "three servers"
       ? ["serve", "--discovery-port", `${lan.discoveryPort}`, ...dataDir(), ...listed(addresses)]
       : at === 2

@@ -102,7 +102,7 @@ const raised = async (place: Place): Promise<void> => {
   await visit("version: 2, startsAfreshAt: 2", null, { before: command("backup", /includes 1 room that .* set aside/) })
   const migrating = "version: 2, migrations: { 1: (old) => old }"
   const elsewhere = {
-    args: ["--storage", "raft", "--data-dir", temporaryDirectory()],
+    args: ["--storage", "embedded", "--data-dir", temporaryDirectory()],
     before: command("restore", /Restored/)
   }
   assert.deepEqual(await visit(migrating, "b", elsewhere), ["a", "b"])

@@ -128,7 +128,7 @@ test("a server with a storage uses the timeouts about players, and names the oth
 })
 
 test("runners and gateways without PostgreSQL point to serve", async () => {
-  const results = [await run(["runner"]), await run(["gateway"], { GAME_STORAGE: "raft" })]
+  const results = [await run(["runner"]), await run(["gateway"], { GAME_STORAGE: "embedded" })]
   for (const { code, stderr } of results) assert.deepEqual([code, /"hostless serve/.test(stderr)], [1, true], stderr)
 })
 
@@ -144,7 +144,7 @@ test("a peer's rooms are never hidden, and can be kept or moved as the refusal s
   const first = await serve(...asPeer)
   await add(first.page, "a")
   await stop(first)
-  for (const storage of [[], ["--storage", "raft"]]) {
+  for (const storage of [[], ["--storage", "embedded"]]) {
     assert.match(
       await refusal("--data-dir", old, ...storage),
       /peer cluster[^]*--election bully[^]*--private[^]*hostless restore/

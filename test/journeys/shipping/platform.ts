@@ -70,7 +70,7 @@ export const startPlatform = async () => {
       edge.sh(`ip link add to${number} master inner up type veth peer name eth0 netns ${network.pid}`)
       network.sh(`ip address add ${address}/24 dev eth0; ip link set eth0 up; ip route add default via 10.0.0.9`)
       for (const other of apartFrom) network.sh(`iptables -A INPUT -s ${other.address} -j DROP`)
-      const env = { ...variables, NODE_EXTRA_CA_CERTS: "/etc/root.crt", ...volume && { GAME_STORAGE: "raft" } }
+      const env = { ...variables, NODE_EXTRA_CA_CERTS: "/etc/root.crt", ...volume && { GAME_STORAGE: "embedded" } }
       return new Container(image, { address, env, etc, network, volume }).serving(edge)
     },
     stop: async (server: Container): Promise<void> => {

@@ -20,7 +20,7 @@ const startsWith = ({ advertise, dataDir, linkPort }: Asked, taken: number): Pro
       advertise: Option.fromNullable(advertise),
       linkPort: Option.fromNullable(linkPort),
       dataDir: Option.fromNullable(dataDir),
-      storage: Option.some(dataDir === undefined ? { url: "postgres://" } : { voters: [] })
+      storage: Option.some(dataDir === undefined ? { url: "postgres://" } : "embedded" as const)
     }
     const starts: Array<unknown> = []
     yield* placed("server", given, ({ linkPort: port }) =>

@@ -43,7 +43,7 @@ export const refusePeerRooms = Effect.fnUntraced(function*(place: DataDirectory,
   if (!(yield* holdsPeerRooms(place.dataDir))) return
   const holdsBoth = yield* holdsStorage(place)
   if (holdsBoth && isAskedFor) return
-  const advice = holdsBoth ? "To open the embedded storage that is also there, add \"--storage raft\"." : (
+  const advice = holdsBoth ? "To open the embedded storage that is also there, add \"--storage embedded\"." : (
     "To move them, start that server with a backend token, and run \"hostless backup FILE --stop\". "
     + "Then start this one on a new data directory, and run \"hostless restore FILE\". "
     + "To keep the players' links working, set GAME_KEY to their key, which is \"key\" in the data directory's page.json."
@@ -62,7 +62,7 @@ export const refusePeerRooms = Effect.fnUntraced(function*(place: DataDirectory,
 export const refuseStoredRooms = Effect.fnUntraced(function*(place: DataDirectory, selectedBy: string | null) {
   if ((yield* holdsPeerRooms(place.dataDir)) || !(yield* holdsStorage(place))) return
   const cause = selectedBy === null
-    ? "this game runs among peers by default. To continue its rooms, add --storage raft"
+    ? "this game runs among peers by default. To continue its rooms, add --storage embedded"
     : `${selectedBy} selects a peer cluster. To continue its rooms, remove that option`
   return yield* new StartError({
     detail: `${place.dataDir} holds the embedded storage of ${place.game}, which a peer cannot open, and ${cause}. `

@@ -81,7 +81,7 @@ const options = {
   storage: OptionChecks.optional(
     Options.text("storage"),
     "URL",
-    "also measures hostless on this storage: raft, or the URL of a PostgreSQL database for tests"
+    "also measures hostless on this storage: embedded, or the URL of a PostgreSQL database for tests"
   ),
   against: Against.option,
   rounds: OptionChecks.count("rounds", 1, 100, 1, "number of runs per server"),

@@ -57,7 +57,7 @@ export const start = async (command: "serve" | "runners" | "play", isGuarded: bo
     command: command === "play" ? ["play", file("game.mjs"), "--headless"] : ["serve", "--game", file("game.mjs")],
     args: [
       ["--server", file("server.mjs"), "--data-dir", file("data"), "--log-file", file("log")],
-      command === "runners" ? ["--storage", "raft"] : [],
+      command === "runners" ? ["--storage", "embedded"] : [],
       isGuarded ? ["--trust-proxy", "--operator-token", operatorToken] : []
     ].flat(),
     env

@@ -23,12 +23,12 @@ type Journals = ReadonlyArray<readonly [group: string, rows: ReadonlyArray<Journ
 const statesOf = (game: AnyGame, journals: Journals): ReadonlyArray<StoredState> => {
   const rules = rulesOf(game)
   const own = groupOf(game)
-  const byName = new Map<RoomId, ReadonlyArray<Namesakes.Namesake>>()
+  const byName = new Map<RoomId, Array<Namesakes.Namesake>>()
   for (const [group, rows] of journals) {
     const { room } = rows[0]!
     if (isReserved(room) || versionOf(group) < rules.oldest) continue
     const one = Namesakes.read({ game, rules }, group, rows)!
-    if (Namesakes.isRelatedTo(rules, one)) byName.set(room, [...byName.get(room) ?? [], one])
+    if (Namesakes.isRelatedTo(rules, one)) byName.getOrInsert(room, []).push(one)
   }
   return [...byName].flatMap(([room, all]) =>
     Namesakes.ranked(all, own).slice(0, 1).map(({ problem, state }) =>

@@ -56,8 +56,10 @@ const modules = new Map<string, string>()
 
 /** The path depends on the content, since processes with different environments may share the project. */
 const store = (directory: string, compiled: NodeModule): string => {
-  const module = modules.get(directory) ?? join(directory, hashOf([compiled.code, compiled.map]), "game.mjs")
-  modules.set(directory, module)
+  const module = modules.getOrInsertComputed(
+    directory,
+    () => join(directory, hashOf([compiled.code, compiled.map]), "game.mjs")
+  )
   removeOldest(directory)
   write(module, compiled)
   return module

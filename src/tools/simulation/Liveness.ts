@@ -269,7 +269,7 @@ export class Liveness {
         this.fail("5", `${node.name} applied only ${now.clock - state.clock} of ${due} ticks`)
       }
       if (idles && now.seq < newest) this.fail("5", `${node.name} still lacks event ${newest}`)
-      states.set(now.seq, (states.get(now.seq) ?? new Set()).add(Room.hash(now)))
+      states.getOrInsert(now.seq, new Set()).add(Room.hash(now))
     }
     for (const player of this.oracles.unheard(this.time.elapsedMs - playForMs - this.answerLateMs)) {
       this.fail("5", `the inputs of ${player} are not acknowledged`)

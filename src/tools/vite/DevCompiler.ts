@@ -62,9 +62,7 @@ const reading = (pipeline: Container, used: Set<string>): Vite.Plugin => {
   const ids = new Map<string, string>()
   const linkedIdOf = (id: string, variant = 0): string => {
     const linkedId = `${Rules.fileOf(id)}~${variant}.mjs`
-    if ((ids.get(linkedId) ?? id) !== id) return linkedIdOf(id, variant + 1)
-    ids.set(linkedId, id)
-    return linkedId
+    return ids.getOrInsert(linkedId, id) === id ? linkedId : linkedIdOf(id, variant + 1)
   }
   return {
     name: "hostless:dev-server",

@@ -4,7 +4,10 @@ import { readdirSync, readFileSync } from "node:fs"
 const newer = new RegExp(
   [
     /\.(roundRect|toSorted|toReversed|toSpliced|withResolvers|fromAsync|isSubsetOf|isWellFormed|toWellFormed)\(/,
-    /(Object|Map)\.groupBy|URL\.(canParse|parse)\(|AbortSignal\.(timeout|any)|color-mix\(|\(\?<[=!]/
+    /\.(getOrInsert|getOrInsertComputed|toBase64|fromBase64|setFromBase64|setFromHex)\(/,
+    // The noble libraries call these only if they exist, and their points have a `toHex` of their own.
+    /(?<!this|[(,][\w$]+\) ?(try ?\{)?return [\w$]+)\.(toHex|fromHex)\(/,
+    /(Object|Map)\.groupBy|URL\.(canParse|parse)\(|(?<!`)AbortSignal\.(timeout|any)|color-mix\(|\(\?<[=!]/
   ].map(({ source }) => source).join("|")
 )
 

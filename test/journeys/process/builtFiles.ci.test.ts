@@ -12,9 +12,12 @@ const filesIn = (folder: string): ReadonlyArray<string> =>
     .filter((entry) => entry.isFile())
     .map(({ name, parentPath }) => relative(root, join(parentPath, name)).replaceAll(sep, "/"))
 
-test.each(["dist/web", "dist/tab", "program/templates"])("%s needs no newer browser than the manual says", (folder) => {
-  assert.deepEqual(newerFeaturesIn(join(root, folder)), [])
-})
+test.each(["dist/web", "dist/tab", "dist/browser", "program/templates"])(
+  "%s needs no newer browser than the manual says",
+  (folder) => {
+    assert.deepEqual(newerFeaturesIn(join(root, folder)), [])
+  }
+)
 
 test("the release script expects every built file", () => {
   const built = filesIn("dist").filter((path) => !/^dist\/\.|\.map$/.test(path))

@@ -167,6 +167,6 @@ export class JsonStates {
       ...grant && { grant },
       ...isReady && match && { readyAfter: match.round, readyFor: options, ...party && { readyWith: party.revision } }
     }
-    return Buffer.from(encodeBody(ticket, "msgpack")).toString("base64url")
+    return encodeBody(ticket, "msgpack").toBase64({ alphabet: "base64url", omitPadding: true })
   }
 }

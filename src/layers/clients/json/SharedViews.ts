@@ -12,13 +12,10 @@ const texts = new WeakMap<object, Uint8Array>()
 const patches = new WeakMap<object, WeakMap<object, Uint8Array>>()
 const unchanged = new Uint8Array()
 
-const cached = <A>(cache: WeakMap<object, A>, key: object, make: () => A): A =>
-  cache.get(key) ?? cache.set(key, make()).get(key)!
-
 /** The view as JSON. */
 export const textOf = (view: unknown): Uint8Array => {
   const encode = (): Uint8Array => utf8.encode(toJson(view))
-  return isContainer(view) ? cached(texts, view, encode) : encode()
+  return isContainer(view) ? texts.getOrInsertComputed(view, encode) : encode()
 }
 
 /** The operations that change a state's `view`, as JSON without the list's brackets. Empty if there are none. */
@@ -26,5 +23,5 @@ export const patchOf = (before: unknown, view: unknown): Uint8Array => {
   if (before === view) return unchanged
   const encode = (): Uint8Array => utf8.encode(toJson(jsonPatch({ view: before }, { view })).slice(1, -1))
   if (!isContainer(before) || !isContainer(view)) return encode()
-  return cached(cached(patches, view, () => new WeakMap()), before, encode)
+  return patches.getOrInsertComputed(view, () => new WeakMap()).getOrInsertComputed(before, encode)
 }

@@ -70,7 +70,7 @@ const buildIn = async (directory: string): Promise<Build> => {
 const hashed = async ([path, file]: Source): Promise<ArchivedFile & { readonly source: string }> => {
   // Unlike `createHash`, this runs in the thread pool.
   const digest = await webcrypto.subtle.digest("SHA-256", await readFile(file.path))
-  return { name: nameOf(path), digest: Buffer.from(digest).toString("hex"), source: file.path }
+  return { name: nameOf(path), digest: new Uint8Array(digest).toHex(), source: file.path }
 }
 
 /** Returns the files that were left out. */

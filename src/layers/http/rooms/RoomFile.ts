@@ -40,7 +40,7 @@ const fileOf = (game: AnyGame, { state, version }: FoundRoom, bytes: Uint8Array)
   version,
   id: idOfRoom(state.room),
   sha256: checksumOf(bytes),
-  snapshot: Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString("base64")
+  snapshot: bytes.toBase64()
 })
 
 export const write = (game: AnyGame, found: FoundRoom): string =>

@@ -1,12 +1,11 @@
 /** Provides `Rooms` over the `RoomPort` of any engine. */
-import { Deferred, Effect, Encoding, Layer, Option, type Scope } from "effect"
+import { Deferred, Effect, Layer, Option, type Scope } from "effect"
 import { type CallName, methodsOver, requestOf } from "../../../services/backend/CallArguments.ts"
 import { Players } from "../../../services/clients/Players.ts"
 import { RoomPort } from "../../../services/clients/RoomPort.ts"
 import { Rooms, type RoomsService } from "../../../services/clients/Rooms.ts"
 import { RoomsError } from "../../../services/clients/RoomsError.ts"
 import { CurrentGame } from "../../../services/host/CurrentGame.ts"
-import { SecureRandom } from "../../../services/network/SecureRandom.ts"
 import { clientOf, HookRooms } from "../../hosting/backend/HookRooms.ts"
 import { create, deleteRoom, end, importRoom, remove, resume, send } from "./Changes.ts"
 import { erase } from "./Erasing.ts"
@@ -31,14 +30,9 @@ const calls: { readonly [Name in CallName]: (backend: Backend, request: RequestO
   erase
 }
 
-/** A UUID of version 4. */
-const uuidOf = (random: Uint8Array): string =>
-  Encoding.encodeHex(random).replace(/(.{8})(.{4}).(.{3}).(.{3})/, "$1-$2-4$3-8$4-")
-
 const serviceOf = Effect.fnUntraced(function*(stopped: Effect.Effect<void>) {
   const game = yield* CurrentGame
   const port = yield* Effect.serviceOption(RoomPort)
-  const randomBytes = yield* SecureRandom
   if (Option.isNone(port)) {
     const detail = "This kind of node takes no calls from a backend."
     return methodsOver<RoomsService>(() => Effect.fail(new RoomsError({ reason: "unsupported", detail })))
@@ -47,7 +41,7 @@ const serviceOf = Effect.fnUntraced(function*(stopped: Effect.Effect<void>) {
     game,
     players: yield* Players,
     port: RetryingPort.make(port.value, stopped),
-    randomUuid: () => uuidOf(randomBytes(16))
+    randomUuid: () => crypto.randomUUID()
   }
   return methodsOver<RoomsService>((name, args) =>
     Effect.suspend(() => {

@@ -43,8 +43,8 @@ export const make = (
       const { host, isStream, password, port, url, username } = turn
       const login = { username, password, relayType: "TurnUdp" } as const
       if (!isStream) return { hostname: host, port, ...login }
-      if (!tunnels.has(url)) tunnels.set(url, openTunnel(turn, (detail) => onError({ url, code: unreachable, detail })))
-      return { hostname: "127.0.0.1", port: await tunnels.get(url)!, ...login }
+      const open = () => openTunnel(turn, (detail) => onError({ url, code: unreachable, detail }))
+      return { hostname: "127.0.0.1", port: await tunnels.getOrInsertComputed(url, open), ...login }
     }
     return async (iceServers) => [
       ...iceServers.flatMap(({ urls }) => urls).filter((url) => /^stun/i.test(url)),

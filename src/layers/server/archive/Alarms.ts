@@ -59,7 +59,7 @@ export const make = (
 
   const options: Waker.Options = { aheadMs, wake: (rooms) => Effect.as(ring(rooms), true) }
   const wakeDue = (from: string): Effect.Effect<void> =>
-    wakers.get(from) ?? wakers.set(from, Waker.make({ due: dueIn(storing, from) }, context, options)).get(from)!
+    wakers.getOrInsertComputed(from, () => Waker.make({ due: dueIn(storing, from) }, context, options))
 
   const wakeOrphans = Effect.fnUntraced(function*(from: string, lists: OutboxIndex) {
     const rooms = orphans.get(from) ?? (yield* lists.roomsOf(from))

@@ -45,8 +45,7 @@ class BarredRooms {
   /** `state` is the room's latest, if any. */
   await(attached: Attached, state: RoomState | null): Effect.Effect<SeatError> {
     if (state?.sealed !== undefined) return Effect.succeed(outdated())
-    const next = this.waiting.get(attached) ?? Deferred.unsafeMake<SeatError>(FiberId.none)
-    this.waiting.set(attached, next)
+    const next = this.waiting.getOrInsertComputed(attached, () => Deferred.unsafeMake<SeatError>(FiberId.none))
     return Deferred.await(next)
   }
 

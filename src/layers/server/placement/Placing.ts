@@ -141,7 +141,7 @@ export const make = Effect.fnUntraced(
       // A shard that the ring assigns to this runner stays here, even if `Sharding` asks to release it.
       release: (_, { id }) =>
         Effect.suspend(() => {
-          if (!releasing.has(id - 1)) releasing.set(id - 1, Effect.unsafeMakeLatch())
+          releasing.getOrInsertComputed(id - 1, () => Effect.unsafeMakeLatch())
           isSettled = false
           return releasing.get(id - 1)!.await
         })

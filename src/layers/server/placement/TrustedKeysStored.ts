@@ -1,5 +1,5 @@
 /** Drives `core/cluster/KeyRing`: registers this process's keys, and reads the others' when an unknown one wants a link. */
-import { Effect, Encoding, Layer, type Scope } from "effect"
+import { Effect, Layer, type Scope } from "effect"
 import { KeyRing, recheckAfterMs } from "../../../core/cluster/KeyRing.ts"
 import { ClusterStorage, type StoredKeys } from "../../../services/cluster/ClusterStorage.ts"
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
@@ -67,8 +67,7 @@ export const layerOf = <E, R>(
     TrustedKeys,
     Effect.flatMap(
       NodeIdentity,
-      ({ keyPair }) =>
-        Effect.tap(keys, (trusted) => trusted?.register(Encoding.encodeHex(keyPair!.publicKey)) ?? Effect.void)
+      ({ keyPair }) => Effect.tap(keys, (trusted) => trusted?.register(keyPair!.publicKey.toHex()) ?? Effect.void)
     )
   )
 

@@ -1,5 +1,5 @@
 /** Converts between a player's row and its meaning under the game's rules. The functions throw if a rule fails. */
-import { Effect, Encoding } from "effect"
+import { Effect } from "effect"
 import { describe } from "../../../core/data/text/Thrown.ts"
 import { attempt, Failed } from "../../../core/host/faults/TimeLimit.ts"
 import { scoringOf } from "../../../core/host/players/Ranking.ts"
@@ -11,7 +11,7 @@ import type { PlayerData } from "../../../services/backend/PlayersClient.ts"
 import { RoomsError } from "../../../services/clients/RoomsError.ts"
 import type { Change, PlayerRow } from "./PlayerTables.ts"
 
-export const randomId = (): string => Encoding.encodeHex(crypto.getRandomValues(new Uint8Array(16)))
+export const randomId = (): string => crypto.getRandomValues(new Uint8Array(16)).toHex()
 
 /** The rules of a game that only has guests. */
 export const noRules: PlayerRules = {

@@ -55,11 +55,13 @@ class Bundles<To> {
     const { room, seq } = state
     const weight = weightOfEvents(events) + (record?.length ?? 0)
     if (weight > eventsWeightMax) this.flush()
-    let bundle = this.waiting.get(to)
-    if (bundle === undefined) {
-      bundle = { logs: [], epochs: [], steps: [], records: [], weight: 0 }
-      this.waiting.set(to, bundle)
-    }
+    const bundle = this.waiting.getOrInsertComputed(to, () => ({
+      logs: [],
+      epochs: [],
+      steps: [],
+      records: [],
+      weight: 0
+    }))
     const digest = record === null && isCompared(events, state, this.digestEvery)
       ? { seq, hash: digestOf(state) }
       : null

@@ -36,8 +36,7 @@ class RoomLocks {
   hold<A, E>(room: RoomId, effect: Effect.Effect<A, E>): Effect.Effect<A, E> {
     return Effect.acquireUseRelease(
       Effect.sync(() => {
-        const lock = this.locks.get(room) ?? { turn: Effect.unsafeMakeSemaphore(1), users: 0 }
-        this.locks.set(room, lock)
+        const lock = this.locks.getOrInsertComputed(room, () => ({ turn: Effect.unsafeMakeSemaphore(1), users: 0 }))
         lock.users++
         return lock
       }),

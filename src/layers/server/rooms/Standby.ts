@@ -79,8 +79,7 @@ export class Standby {
       const lock = this.locks.all[shard]
       const copy = copies.byShard.get(shard)
       if (lock == null || copy?.epoch !== lock.epoch) continue
-      if (!byOwner.has(lock.owner)) byOwner.set(lock.owner, [])
-      byOwner.get(lock.owner)!.push([shard, lock.epoch, copy.step, copy.turn])
+      byOwner.getOrInsert(lock.owner, []).push([shard, lock.epoch, copy.step, copy.turn])
     }
     unconfirmed.clear()
     for (const [owner, shards] of byOwner) {

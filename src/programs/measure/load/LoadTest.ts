@@ -77,7 +77,7 @@ class Player {
     const { ledger } = this.room.client.play
     if (ledger === null) return this.sentAtMs.clear()
     const nowMs = this.clock.nowMs()
-    for (const [number] of ledger.pending) if (!this.sentAtMs.has(number)) this.sentAtMs.set(number, nowMs)
+    for (const [number] of ledger.pending) this.sentAtMs.getOrInsert(number, nowMs)
     for (const [number, atMs] of this.sentAtMs) {
       if (number > ledger.acknowledged[0]) break
       this.tally.input.add(nowMs - atMs)

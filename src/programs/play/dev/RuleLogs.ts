@@ -95,7 +95,7 @@ export class RuleLogs {
 
   private isNew({ counts, origin, seq }: Trial, line: string): boolean {
     const count = counts.set(line, (counts.get(line) ?? 0) + 1).get(line)!
-    const sent = this.sent.get(origin) ?? this.sent.set(origin, new Set()).get(origin)!
+    const sent = this.sent.getOrInsertComputed(origin, () => new Set())
     return sent.size < sent.add(`${seq} ${count} ${line}`).size
   }
 

@@ -73,8 +73,11 @@ export class Survey {
     if (move._tag === "left" && to !== from) this.afterLeaving.offer(to)
     if (move._tag !== "action" || refusal === undefined) return
     const name = this.nameOf(move.action)
-    const kind = this.kinds.get(name) ?? { tried: 0, accepted: 0, reasons: new Map<string, number>() }
-    this.kinds.set(name, kind)
+    const kind = this.kinds.getOrInsertComputed(name, () => ({
+      tried: 0,
+      accepted: 0,
+      reasons: new Map<string, number>()
+    }))
     kind.tried++
     this.sampleIn(this.byStage, from.state.match?.stage).offer(from)
     if (kind.accepted === 0) this.sampleIn(this.refused, name).offer(move.action)
@@ -134,8 +137,6 @@ export class Survey {
   }
 
   private sampleIn<Key, A>(samples: Map<Key, Sample<A>>, key: Key): Sample<A> {
-    const sample = samples.get(key) ?? new Sample<A>(this.random)
-    samples.set(key, sample)
-    return sample
+    return samples.getOrInsertComputed(key, () => new Sample<A>(this.random))
   }
 }

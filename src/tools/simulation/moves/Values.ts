@@ -148,7 +148,7 @@ export class Values {
   }
 
   private firstFit(ast: SchemaAST.AST, next: () => unknown): unknown {
-    const schema = this.schemas.get(ast) ?? this.schemas.set(ast, Schema.make(ast)).get(ast)!
+    const schema = this.schemas.getOrInsertComputed(ast, () => Schema.make(ast))
     for (let tries = 0; tries < triesMax; tries++) {
       const value = next()
       try {
@@ -162,11 +162,10 @@ export class Values {
 
   private samplesOf(ast: SchemaAST.AST, make: () => FastCheck.Arbitrary<unknown>): ReadonlyArray<unknown> {
     try {
-      if (!this.samples.has(ast)) this.samples.set(ast, FastCheck.sample(make(), { numRuns: 500, seed: 1 }))
+      return this.samples.getOrInsertComputed(ast, () => FastCheck.sample(make(), { numRuns: 500, seed: 1 }))
     } catch {
       // Hints are all that is left for an opaque declaration, or for a pattern with a lookahead.
-      this.samples.set(ast, [])
+      return this.samples.getOrInsert(ast, [])
     }
-    return this.samples.get(ast)!
   }
 }

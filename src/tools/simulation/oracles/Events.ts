@@ -96,8 +96,7 @@ export class EventOracle {
     const state = player.game.Event && this.states.get(`${player.game.version}/${nameOf(shown.view)}`)
     // `ExactnessOracle` reports a view that no server has shown.
     if (state === undefined) return
-    const account = this.accounts.get(player) ?? { heard: null, reached: state, latest: null }
-    this.accounts.set(player, account)
+    const account = this.accounts.getOrInsertComputed(player, () => ({ heard: null, reached: state, latest: null }))
     const { latest, reached } = account
     const seat = player.seatIn(shown)
     const got = hear(account.heard, shown, { seat })
@@ -125,7 +124,7 @@ export class EventOracle {
     if (got.isGap !== due.isGap) {
       fail(due.isGap ? "missed events without a notice" : "reported a gap, but missed nothing")
     }
-    const held = this.rounding.get(game) ?? this.rounding.set(game, compile(game.Event!).held).get(game)!
+    const held = this.rounding.getOrInsertComputed(game, () => compile(game.Event!).held)
     const [ours, theirs] = [got, due].map(({ events }) => events.map((one) => ({ ...one, event: held(one.event) })))
     if (firstDifferences(ours, theirs, 1).length > 0) {
       fail(`received the events announced at ${listed(got.events)} instead of those at ${listed(due.events)}`)

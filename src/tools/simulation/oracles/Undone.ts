@@ -27,9 +27,7 @@ interface Point {
 const names = new WeakMap<Room.RoomState, string>()
 
 const nameOf = (state: Room.RoomState): string => {
-  const name = names.get(state) ?? `${state.seed}/${keyOf(state.reign)}/${state.seq}/${Room.hash(state)}`
-  names.set(state, name)
-  return name
+  return names.getOrInsertComputed(state, () => `${state.seed}/${keyOf(state.reign)}/${state.seq}/${Room.hash(state)}`)
 }
 
 /**

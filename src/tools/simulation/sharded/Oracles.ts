@@ -77,7 +77,7 @@ export class Deliveries implements BackendObserver {
     const life = `${state.room} ${state.seed}`
     const keys = pendingIn(state).map(({ key }) => key)
     const before = this.latest.get(state.room)
-    for (const key of keys) if (!this.released.has(key)) this.released.set(key, { life, atMs: this.nowMs() })
+    for (const key of keys) this.released.getOrInsert(key, { life, atMs: this.nowMs() })
     if (before !== undefined && before.reign.epoch > state.reign.epoch) return
     this.latest.set(state.room, state)
     for (const key of keys) {
@@ -94,7 +94,7 @@ export class Deliveries implements BackendObserver {
     if (life === undefined) return this.fail(`effects: ${key} was delivered before its standby held it`)
     if ((this.meanings.get(key) ?? hash(content)) !== hash(content)) this.fail(`effects: ${key} has two meanings`)
     this.meanings.set(key, hash(content))
-    this.delivered.set(life, (this.delivered.get(life) ?? new Map()).set(numberOf(key), key))
+    this.delivered.getOrInsert(life, new Map()).set(numberOf(key), key)
   }
 
   readonly concluded = (key: string): void => void this.handled.add(key)
@@ -222,7 +222,7 @@ export class Owners {
     for (const [shard, lock] of locksOf(registry, this.group).entries()) {
       if (lock === null) this.vacantAt.set(shard, Math.max(registry.version, this.vacantAt.get(shard) ?? 0))
       if (lock?.cause === "start") {
-        this.coldStarts.set(shard, (this.coldStarts.get(shard) ?? new Set<number>()).add(lock.epoch))
+        this.coldStarts.getOrInsert(shard, new Set()).add(lock.epoch)
       }
     }
   }

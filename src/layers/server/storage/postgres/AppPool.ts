@@ -23,12 +23,11 @@ const standIn = (open: () => Promise<Connection>): object => {
     end: () => giveUp(),
     connect: (done: (error?: unknown) => void): void => {
       const opening = open()
-      const abandoned = new Promise<never>((_, reject) => {
-        giveUp = () => {
-          reject(new Error("PostgreSQL did not answer in time."))
-          opening.then(({ client }) => close(client), () => {})
-        }
-      })
+      const { promise: abandoned, reject } = Promise.withResolvers<never>()
+      giveUp = () => {
+        reject(new Error("PostgreSQL did not answer in time."))
+        opening.then(({ client }) => close(client), () => {})
+      }
       const adopt = async (): Promise<void> => {
         target = (await Promise.race([opening, abandoned])).client
       }

@@ -65,5 +65,4 @@ export const uploadsOf = ({ values }: BoundStatements): ReadonlyArray<Upload> =>
 }
 
 export const base64 = (bytes: Uint8Array | string): string =>
-  (typeof bytes === "string" ? Buffer.from(bytes) : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length))
-    .toString("base64")
+  (typeof bytes === "string" ? Buffer.from(bytes) : bytes).toBase64()

@@ -23,7 +23,7 @@ import type { NetworkReport } from "../protocol/NetworkReport.ts"
 import { RecordingRequest, type RoomOrder } from "../protocol/RoomOrders.ts"
 import { Moderator } from "../services/clients/Moderator.ts"
 import { Election } from "../services/Election.ts"
-import { ClusterMembers, MembersError } from "../services/network/ClusterMembers.ts"
+import { ClusterMembers, MembersError, OlderMemberError } from "../services/network/ClusterMembers.ts"
 import { background, Supervisor } from "../services/node/Supervisor.ts"
 import { PageThread } from "../services/tab/PageThread.ts"
 import type { NodeLocks } from "../services/tab/Pairing.ts"
@@ -94,7 +94,11 @@ const route = ({ body, path }: Order): Effect.Effect<unknown, { readonly detail:
 const carryOut = (order: Order): Effect.Effect<Answer, never, Needs> =>
   Effect.match(route(order), {
     onSuccess: (result) => ({ isDone: true, text: JSON.stringify(result ?? null) }),
-    onFailure: ({ detail }) => ({ isDone: false, text: detail })
+    onFailure: (error) => ({
+      isDone: false,
+      text: error.detail,
+      ...error instanceof OlderMemberError && { isOlderMember: true }
+    })
   })
 
 /** What the node needs of its Worker. */

@@ -97,10 +97,10 @@ class PartyList {
   private async act(answer: Promise<Answer>, done: (result: unknown) => void = () => {}): Promise<void> {
     this.isBusy = true
     this.update()
-    const { isDone, text: said } = await answer
+    const { isDone, isOlderMember, text: result } = await answer
     this.isBusy = false
-    this.message = isDone ? null : said.includes("is an older member") ? words.party.isOlder : words.party.failed
-    if (isDone) done(JSON.parse(said))
+    this.message = isDone ? null : isOlderMember ? words.party.isOlder : words.party.failed
+    if (isDone) done(JSON.parse(result))
     this.update()
   }
 }

@@ -1,17 +1,23 @@
 /** Reads the settings of the site behind a game's link. */
 import { Effect } from "effect"
 import { constVoid } from "effect/Function"
-import { readSite } from "../../browser/client/tab/SiteSettings.ts"
+import { readSite, SiteError } from "../../browser/client/tab/SiteSettings.ts"
 import { credentialsUrl, relayUrl, splitRelays } from "../../browser/webrtc/ServerUrls.ts"
 import { reasonAt } from "../cli/Unreachable.ts"
 
-const explain = (folder: string, { message }: Error): Effect.Effect<string> =>
-  message.endsWith("fetch failed")
-    ? Effect.map(
-      reasonAt(`${folder}hostless.json`),
-      (reason) => reason === null ? message : `Cannot read ${folder}hostless.json. ${reason.text}`
-    )
-    : Effect.succeed(message)
+export interface Unreadable {
+  /** A message for the user. */
+  readonly problem: string
+  /** Whether the server answered that there is no such file. */
+  readonly isMissing: boolean
+}
+
+const explain = Effect.fnUntraced(function*(folder: string, error: Error): Effect.fn.Return<Unreadable> {
+  const status = error instanceof SiteError ? error.status : undefined
+  const reason = status === null ? yield* reasonAt(`${folder}hostless.json`) : null
+  const problem = reason === null ? error.message : `Cannot read ${folder}hostless.json. ${reason.text}`
+  return { problem: problem.replace(/\.?$/, "."), isMissing: status === 404 }
+})
 
 const readIn = (folder: string) =>
   Effect.map(
@@ -27,7 +33,7 @@ const readIn = (folder: string) =>
     })
   )
 
-/** The settings with absolute URLs, and the `folder` that has them. The caller reports `unknownKeys`. Fails with a message for the user. */
+/** The settings with absolute URLs, and the `folder` that has them. The caller reports `unknownKeys`. */
 export const read = (link: string, timeoutMs: number) => {
   const { href, pathname } = new URL(link)
   const parent = new URL(".", href).href
@@ -36,7 +42,6 @@ export const read = (link: string, timeoutMs: number) => {
   return readIn(folder).pipe(
     Effect.catchIf(() => folder !== parent, (error) => Effect.orElseFail(readIn(parent), () => error)),
     Effect.timeoutFail({ duration: timeoutMs, onTimeout: () => new Error(`${folder} does not answer`) }),
-    Effect.flipWith(Effect.flatMap((error) => explain(folder, error))),
-    Effect.mapError((problem) => problem.replace(/\.?$/, "."))
+    Effect.flipWith(Effect.flatMap((error) => explain(folder, error)))
   )
 }

@@ -35,7 +35,7 @@ const fetchTimeoutMs = 10_000
 const fetchSite = Effect.fnUntraced(function*(link: string) {
   const { folder, ...site } = yield* Effect.mapError(
     LinkedSite.read(link, fetchTimeoutMs),
-    (problem) => new StartError({ detail: `${problem} Check the link, or name the game's relay with --relay.` })
+    ({ problem }) => new StartError({ detail: `${problem} Check the link, or name the game's relay with --relay.` })
   )
   const warning = warningOf(site)
   if (warning !== null) yield* Effect.logWarning(warning)

@@ -17,6 +17,9 @@ export class MembersError extends DetailedError<MembersError>()("MembersError", 
   reason: Schema.Literal("open", "moderator", "unknown", "removed", "locked")
 }) {}
 
+/** The member to remove is older than the moderator, and would moderate again if it returned. */
+export class OlderMemberError extends MembersError {}
+
 /** Each decision completes when this node has stored it, and its peers have confirmed it or had 2 s to do so. */
 export interface MembersService {
   readonly list: Effect.Effect<MemberList, MembersError>

@@ -36,6 +36,8 @@ export interface Order {
 export interface Answer {
   readonly isDone: boolean
   readonly text: string
+  /** Set if a removal has failed because the member is older than the moderator. */
+  readonly isOlderMember?: boolean
 }
 
 export type ToWorker =

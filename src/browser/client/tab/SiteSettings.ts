@@ -6,15 +6,24 @@ import { foundersWorker } from "./Messages.ts"
 
 export type { SiteSettings } from "../../../core/tab/SiteFile.ts"
 
-/** `folder` is the result of `siteFolder`. Rejects with a `ClientError`. */
+/** `status` is the server's answer, or null if there was none. */
+export class SiteError extends ClientError {
+  constructor(message: string, readonly status: number | null) {
+    super("invalid", message)
+  }
+}
+
+/** `folder` is the result of `siteFolder`. Rejects with a `SiteError`. */
 export const readSite = async (
   folder: string,
   signal: AbortSignal | null = null,
   warn: (text: string) => void = (text) => console.warn(text)
 ): Promise<Site> => {
   const url = new URL("../hostless.json", folder)
+  let status: number | null = null
   try {
     const response = await fetch(url, { cache: "no-cache", signal })
+    status = response.status
     if (!response.ok) throw new Error(`The server answered ${response.status}.`)
     const bytes = await readBody(response).catch(({ message }) => Promise.reject(new Error(`It ${message}.`)))
     const site = parseSite(jsonIn(bytes))
@@ -22,7 +31,7 @@ export const readSite = async (
     if (warning !== null) warn(warning)
     return site
   } catch (error) {
-    throw new ClientError("invalid", `Cannot read ${url.href}. ${(error as Error).message}`)
+    throw new SiteError(`Cannot read ${url.href}. ${(error as Error).message}`, status)
   }
 }
 

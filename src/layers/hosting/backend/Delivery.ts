@@ -69,8 +69,11 @@ const failed = (detail: string): EffectError => new EffectError({ reason: "faile
 const contentOf = (pending: Pending): unknown =>
   pending._tag === "result" ? pending.result : pending._tag === "effect" ? pending.effect : null
 
-/** Marks a failure as that of the game's `settle` or of the storage, and not of `onMatchEnd`. */
-const unsettled = "Cannot settle the result. "
+/** A failure of the game's `settle` or of the storage, and not of `onMatchEnd`. */
+class SettleError extends EffectError {}
+
+const unsettled = (detail: string): SettleError =>
+  new SettleError({ reason: "failed", detail: `Cannot settle the result. ${detail}` })
 
 const withWholeResult = (pending: Pending, replay: string | null): Pending => {
   if (pending._tag !== "result") return pending
@@ -91,11 +94,11 @@ const attemptOf =
       if (pending._tag === "result") {
         const { result, stakes } = pending
         if (stakes !== undefined && players === null && game.remembers !== undefined) {
-          return failed(unsettled + notRemembered)
+          return unsettled(notRemembered)
         }
         return Effect.mapError(
           (stakes && players?.settle(result, stakes)) ?? Effect.void,
-          ({ detail }) => failed(unsettled + detail)
+          ({ detail }) => unsettled(detail)
         ).pipe(
           Effect.flatMap(() => onMatchEnd?.(content as never, attempt) ?? Effect.void),
           Effect.as(null)
@@ -144,16 +147,16 @@ const handling = Effect.fnUntraced(function*(handler: EffectHandlerService, isDu
         Effect.map((value) => ({ ok: true, value }) as const)
       )
     )
-    const log = ({ detail, reason }: EffectError) =>
-      reason === "failed"
-        ? Effect.annotateLogs(report(detail.startsWith(unsettled) ? "settle" : hook, detail), {
+    const log = (error: EffectError) =>
+      error.reason === "failed"
+        ? Effect.annotateLogs(report(error instanceof SettleError ? "settle" : hook, error.detail), {
           room,
           key,
           attempt: number
         })
         : Effect.annotateLogs(Effect.logWarning("effect failed for good"), {
           ...described(room, pending),
-          reason: loggable(detail)
+          reason: loggable(error.detail)
         })
     return inTurn(room, once).pipe(
       Effect.tapError((error) => Effect.zipRight(noteAccounts([state]), log(error))),

@@ -11,7 +11,8 @@ import {
   ClusterMembers,
   MembersError,
   type MembersService,
-  MembersStore
+  MembersStore,
+  OlderMemberError
 } from "../../../services/network/ClusterMembers.ts"
 import { NodeIdentity } from "../../../services/network/NodeIdentity.ts"
 import { ClusterConfig } from "../../../services/node/ClusterConfig.ts"
@@ -58,7 +59,7 @@ const notRemovable = (text: string, found: ReadonlyArray<Member>): MembersError 
   })
 
 const isOlder = ({ name }: Member): MembersError =>
-  new MembersError({
+  new OlderMemberError({
     reason: "moderator",
     detail:
       `"${name}" is an older member, and moderates again if it returns. To keep it out, lock the cluster once it has `

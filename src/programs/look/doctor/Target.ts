@@ -37,9 +37,9 @@ const siteTimeoutMs = 3_000
 const fail = (detail: string): StartError => new StartError({ detail })
 
 /** A server or a gateway has no `hostless.json`. */
-const unreadable = (problem: string): StartError =>
+const unreadable = ({ isMissing, problem }: LinkedSite.Unreadable): StartError =>
   fail(
-    problem.endsWith(" 404.")
+    isMissing
       ? `${problem} This command checks a site from "hostless build". For a server or a gateway, use "hostless status".`
       : problem
   )

@@ -42,13 +42,14 @@ const useLoaded = <Options extends PlayerOptions & Refreshed, A>(
   const { game, key, refreshMs = 5_000, token, url } = options
   const target = JSON.stringify([key, token, url, ...query])
   React.useEffect(() => {
-    const ending = new AbortController()
-    const { signal } = ending
+    let reading = new AbortController()
     let timer: ReturnType<typeof setTimeout> | undefined
     const read = async (nextInMs: number, isFirst = false): Promise<void> => {
       if (isFirst || globalThis.document?.hidden !== true) {
         // Each read has a signal of its own, because a connection leaves its listener there.
-        const next = await load({ ...latest.current, signal: AbortSignal.any([signal]) })
+        reading = new AbortController()
+        const { signal } = reading
+        const next = await load({ ...latest.current, signal })
           .then((data) => ({ data, error: null }), (error: ClientError) => ({ error }))
         if (signal.aborted) return
         setLoaded((before) => ({ ...before, ...next }))
@@ -58,7 +59,7 @@ const useLoaded = <Options extends PlayerOptions & Refreshed, A>(
     }
     void read(Math.min(secondReadMs, refreshMs), true)
     return () => {
-      ending.abort()
+      reading.abort()
       clearTimeout(timer)
       setLoaded(nothing)
     }

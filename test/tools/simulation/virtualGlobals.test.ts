@@ -179,6 +179,8 @@ describe("after a run", () => {
     globalThis.crypto
   ]
   const standing = () => places.map((place) => Object.getOwnPropertyDescriptors(place))
+  // The first look at Node's lazy globals loads their modules, which add globals of their own.
+  standing()
   const imported = () => [randomUUID, randomBytes, randomInt, randomFillSync, getRandomValues, hrtime, uptime]
 
   const runs: ReadonlyArray<readonly [string, () => void]> = [

@@ -57,7 +57,6 @@ describe("the packages", () => {
       "jose",
       "mime",
       "negotiator",
-      "nostr-tools",
       "parse5",
       "range-parser",
       "ws"

@@ -2,7 +2,9 @@
  * Signs events with a throwaway key, and dates them. Relays refuse an event whose date is more than a minute or so
  * off, and many devices' clocks are. So after such a refusal, the date is corrected.
  */
-import { finalizeEvent, generateSecretKey, getEventHash } from "nostr-tools/pure"
+import { schnorr } from "@noble/curves/secp256k1.js"
+import { sha256 } from "@noble/hashes/sha2.js"
+import { bytesToHex, hexToBytes, utf8ToBytes } from "@noble/hashes/utils.js"
 import type { Clock } from "../Clock.ts"
 
 /** Finds out the time from a server. Calls `answer` once, with null if it cannot. */
@@ -23,7 +25,9 @@ const pauseMsMax = 2_000
 export class Signer {
   /** When the next event may be signed. */
   readyAtMs = -Infinity
-  private readonly secretKey = generateSecretKey()
+  private readonly secretKey = schnorr.utils.randomSecretKey()
+  /** Derived at the first signature, because it is slow and unsigned events do not need it. */
+  private publicKey: string | null = null
   private offsetMs = 0
   /** The corrections that are left to try. Null while the date is not in doubt. */
   private untried: Array<number> | null = null
@@ -34,7 +38,9 @@ export class Signer {
 
   sign(kind: number, tags: Array<Array<string>>, content: string): { readonly id: string } {
     const beganAtMs = this.clock.nowMs()
-    const event = finalizeEvent({ kind, tags, content, created_at: this.seconds }, this.secretKey)
+    this.publicKey ??= bytesToHex(schnorr.getPublicKey(this.secretKey))
+    const event = this.eventOf(this.publicKey, kind, tags, content)
+    event.sig = bytesToHex(schnorr.sign(hexToBytes(event.id), this.secretKey))
     const pauseMs = Math.min((this.clock.nowMs() - beganAtMs) / this.share, pauseMsMax)
     this.readyAtMs = Math.max(this.readyAtMs, beganAtMs - burstMs) + pauseMs
     return event
@@ -42,8 +48,7 @@ export class Signer {
 
   /** An event with a blank key and signature. Its content must be unique, since that decides its id. */
   unsigned(kind: number, tags: Array<Array<string>>, content: string): { readonly id: string } {
-    const event = { kind, tags, content, created_at: this.seconds, pubkey: "0".repeat(64), sig: "0".repeat(128) }
-    return { ...event, id: getEventHash(event) }
+    return this.eventOf("0".repeat(64), kind, tags, content)
   }
 
   accepted(): void {
@@ -62,8 +67,14 @@ export class Signer {
     })
   }
 
-  private get seconds(): number {
-    return Math.floor((this.clock.dateMs() + this.offsetMs) / 1_000)
+  /**
+   * An event with a blank signature, and its id as NIP-01 defines it. `nostr-tools` would do this too, but it pins its own
+   * versions of the curves and hashes, which every player would download beside ours.
+   */
+  private eventOf(pubkey: string, kind: number, tags: Array<Array<string>>, content: string) {
+    const seconds = Math.floor((this.clock.dateMs() + this.offsetMs) / 1_000)
+    const id = bytesToHex(sha256(utf8ToBytes(JSON.stringify([0, pubkey, seconds, kind, tags, content]))))
+    return { kind, tags, content, created_at: seconds, pubkey, id, sig: "0".repeat(128) }
   }
 
   private tryNext(): void {

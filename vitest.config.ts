@@ -8,13 +8,33 @@ import { filesWithSlowCases, longFiles, soakFiles } from "./.ci/suites.js"
 const real = "test/journeys/{process,broker,lan,maelstrom}/**"
 const browser = "test/journeys/browser/**"
 
+/** The tests in these folders run in virtual time. They must never wait for a real timer or set a timeout of their own. */
+const virtual = "test/{matrix,layers/tab/light,layers/tab/evenings,layers/node/mesh}/**"
+
 const processors = availableParallelism()
 
+/** Simulated nodes allocate faster than a young generation of the default size can absorb. */
+const execArgv = ["--max-semi-space-size=64"]
+
+/** Node imports the modules itself, without Vite's module runner. */
+const native = {
+  experimental: { viteModuleRunner: false, nodeLoader: false },
+  setupFiles: ["test/setup/typescript.js", "test/setup/breathe.ts"]
+}
+
 const inMemory = {
+  ...native,
   globalSetup: ["test/setup/scratch.ts"],
-  setupFiles: ["test/setup/breathe.ts"],
   testTimeout: 120_000,
   hookTimeout: 120_000
+}
+
+/** `.ci/run` sets TEST_IDLE to run these tests beside others. They may then wait for a core for minutes. */
+const inVirtualTime = process.env["TEST_IDLE"] === undefined ? inMemory : {
+  ...inMemory,
+  setupFiles: [...inMemory.setupFiles, "test/setup/idle.ts"],
+  testTimeout: 1_800_000,
+  hookTimeout: 1_800_000
 }
 
 const withProcesses = { testTimeout: 600_000, hookTimeout: 180_000 }
@@ -22,9 +42,6 @@ const withProcesses = { testTimeout: 600_000, hookTimeout: 180_000 }
 type Options = NonNullable<ViteUserConfig["test"]>
 
 const reporters = ["default", "./.ci/counts.js"]
-
-/** Simulated nodes allocate faster than a young generation of the default size can absorb. */
-const execArgv = ["--max-semi-space-size=64"]
 
 /**
  * `npm test` runs `unit` and `failover`, and `.ci/run` adds the other projects. They run in this order, because tests
@@ -53,7 +70,8 @@ const projects: Options = {
       ...inMemory
     },
     { name: "failover", include: ["test/journeys/process/failover.test.ts"], ...withProcesses },
-    { name: "memory", include: ["test/**/*.ci.test.{ts,tsx}"], exclude: [real, browser], ...inMemory },
+    { name: "memory", include: ["test/**/*.ci.test.{ts,tsx}"], exclude: [real, browser, virtual], ...inMemory },
+    { name: "virtual", include: [`${virtual}/*.ci.test.ts`], ...inVirtualTime },
     {
       name: "processes",
       include: [`${real}/*.ci.test.ts`],
@@ -106,13 +124,17 @@ const compat: Options = {
   slowTestThreshold: 5000
 }
 
+const long = (): Options => {
+  process.env["TEST_LONG"] = "true"
+  return serial([...longFiles(), ...filesWithSlowCases()], 1_200_000)
+}
+
 const modes: Readonly<Record<string, () => Options>> = {
   test: () => projects,
   journeys: () => ({ ...serial(["test/**/*.journey.test.ts"], 600_000), isolate: false }),
-  long: () => {
-    process.env["TEST_LONG"] = "true"
-    return serial([...longFiles(), ...filesWithSlowCases()], 1_200_000)
-  },
+  long,
+  // The long suite's files that start no process.
+  "long-memory": () => ({ ...long(), ...native, maxWorkers: processors, isolate: false }),
   // `npm run soak` sets TEST_SEED for each file.
   soak: () => {
     process.env["TEST_LONG"] = "true"

@@ -2,7 +2,6 @@
 /** `npm run test:long`. CONTRIBUTING.md describes the suite. */
 import { spawnSync } from "node:child_process"
 import { readFileSync, writeFileSync } from "node:fs"
-import { availableParallelism } from "node:os"
 import { join } from "node:path"
 import { parseArgs } from "node:util"
 import { recordSeconds } from "./seconds.js"
@@ -48,9 +47,9 @@ const onlySlowCases = ["--testNamePattern", slowGroup.replace(/[()]/g, "\\$&")]
 
 /**
  * Runs the long files and the slow cases of other files.
- * @param {string} name @param {ReadonlyArray<string>} options @param {(file: string) => boolean} includes
+ * @param {string} name @param {string} mode @param {(file: string) => boolean} includes
  */
-const files = (name, options, includes) => (/** @type {Choice} */ { lists, tenth }) => {
+const files = (name, mode, includes) => (/** @type {Choice} */ { lists, tenth }) => {
   /** @param {string} file */
   const isChosen = (file) => (tenth === null || tenthOf(file) === tenth) && includes(file)
   const long = longFiles().filter(isChosen)
@@ -61,17 +60,16 @@ const files = (name, options, includes) => (/** @type {Choice} */ { lists, tenth
   }
   // Given no file, Vitest would run all.
   const results = [
-    long.length === 0 || vitest([...options, ...long], name),
-    others.length === 0 || vitest([...options, ...onlySlowCases, ...others], `${name}-slow`)
+    long.length === 0 || vitest(long, name, mode),
+    others.length === 0 || vitest([...onlySlowCases, ...others], `${name}-slow`, mode)
   ]
   return results.every(Boolean)
 }
 
 /** @type {Readonly<Record<string, (choice: Choice) => boolean>>} */
 const parts = {
-  // Without isolation, a worker loads the source once instead of once for each file.
-  memory: files("memory", [`--maxWorkers=${availableParallelism()}`, "--no-isolate"], (file) => !startsProcesses(file)),
-  processes: files("processes", [], startsProcesses),
+  memory: files("memory", "long-memory", (file) => !startsProcesses(file)),
+  processes: files("processes", "long", startsProcesses),
   compat: ({ lists, tenth }) => {
     const chosen = compatFiles().filter((file) => tenth === null || tenthOf(file) === tenth)
     if (lists) { for (const file of chosen) console.log(file) }

@@ -13,7 +13,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [checks, quick, memory, compat, processes, journeys]
+        part: [checks, quick, memory, virtual, compat, processes, journeys]
     runs-on: ubuntu-latest
     # .ci/run installs Debian's packages, and some tests create network namespaces and containers.
     container:
@@ -46,4 +46,4 @@ jobs:
       - run: npm ci
       - run: npm run types
       # Only in-memory tests run on macOS (one loopback address) and Windows (no Unix sockets, permissions or signals).
-      - run: npx vitest run --project unit --project memory test/core test/protocol test/games test/showcase/games test/services test/layers/node/mesh test/showcase/page
+      - run: npx vitest run --project unit --project memory --project virtual test/core test/protocol test/games test/showcase/games test/services test/layers/node/mesh test/showcase/page

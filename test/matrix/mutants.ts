@@ -1,4 +1,4 @@
-/** Mutants that show that the ledger notices. `mutants.ci.test.ts` runs those of CI's modes on every commit. */
+/** Mutants that show that the ledger notices. `test/mutation/ledger.ci.test.ts` runs those of CI's modes on every commit. */
 import { edit, type Mutant } from "../mutation/Mutant.ts"
 import { allWays } from "./modes.ts"
 import type { Scenario } from "./stories.ts"

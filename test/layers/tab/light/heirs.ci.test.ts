@@ -125,4 +125,4 @@ slow(it)("continues a state that takes many messages", () => {
     await c.choose()
     await keepsEveryNote(c)
   })
-}, 120_000)
+})

@@ -1,7 +1,7 @@
 import { execFile } from "node:child_process"
 import { assert, it } from "vitest"
-import { waysInCi } from "./modes.ts"
-import { mutants } from "./mutants.ts"
+import { waysInCi } from "../matrix/modes.ts"
+import { mutants } from "../matrix/mutants.ts"
 
 const names = mutants.filter(({ scenario }) => waysInCi.includes(scenario.way)).map(({ lacks }) => `ledger: ${lacks}`)
 

@@ -130,7 +130,6 @@ const crowd = Effect.fnUntraced(function*(size: number, seconds: number, hasStan
     yield* Effect.sleep(10)
   }
   yield* Effect.sleep(settlesWithinMs)
-  delays.length = 0
   for (let step = 0; step < seconds * 1_000 / churnEveryMs; step++) {
     if (size > 0) {
       yield* Fiber.interruptAll(requests[step]!)

@@ -22,6 +22,8 @@ interface Party {
   code: string
   state: "arriving" | "searching" | "interrupted" | "cancelled" | "matched"
   sinceMs: number
+  /** Whether a member has been offline since the others saw the party's match begin. */
+  wasAway: boolean
 }
 
 /** The parties that can make a match of two against two with those whom they accept. It knows nothing of the matchmaker. */
@@ -97,7 +99,8 @@ export const arrivals = async (seed: number, count: number): Promise<Figures> =>
         links: [],
         code: "",
         state: "arriving",
-        sinceMs: 0
+        sinceMs: 0,
+        wasAway: false
       }
       parties.push(party)
       for (const name of names) {
@@ -121,11 +124,19 @@ export const arrivals = async (seed: number, count: number): Promise<Figures> =>
       page.setReady()
     }
 
+    const noteAbsences = (): void => {
+      for (const party of parties.filter(({ names }) => seatedIn.has(names[0]!))) {
+        party.wasAway ||= party.state === "interrupted" ||
+          party.pages.some(({ connection }) => connection.status !== "connected")
+      }
+    }
+
     const look = (): void => {
       for (const party of parties.filter(({ state }) => state === "searching")) {
         // A match does not wait for an absent player, and may be over by their return.
         const playedIn = seatedIn.get(party.names[0]!)
         if (playedIn !== undefined && party.pages.some(({ id, match }) => id !== playedIn || match?.stage === "over")) {
+          assert.ok(party.wasAway, `${party.names} was online, and has missed its match`)
           assert.ok(party.names.every((name) => seatedIn.get(name) === playedIn), "a split party")
           party.state = "matched"
           for (const page of party.pages) page.leave()
@@ -144,6 +155,7 @@ export const arrivals = async (seed: number, count: number): Promise<Figures> =>
         party.state = "matched"
         world.after(1_000, () => party.pages.forEach((page) => page.leave()))
       }
+      noteAbsences()
       const waiting = parties.filter(({ pages, state }) =>
         state === "searching" && pages.every(({ players }) => players.length <= pages.length)
       )

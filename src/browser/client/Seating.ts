@@ -1,7 +1,7 @@
 /** The room and seat that an app wants. They are stored, so that a reload resumes them. */
 import type { Played } from "../../core/client/session/Positions.ts"
 import { isEqual } from "../../core/data/StateHash.ts"
-import { choiceProblem, roomOptionsProblem } from "../../core/room/context/PlayerChoice.ts"
+import { choiceProblem, limitProblem, roomOptionsProblem, withoutUnset } from "../../core/room/context/PlayerChoice.ts"
 import { optionRulesOf } from "../../core/room/Rules.ts"
 import { toolsOf } from "../../games/ClientTools.ts"
 import type { AnyGame } from "../../games/Game.ts"
@@ -90,10 +90,10 @@ export class Seating {
     const color = given.color?.toLowerCase() ?? profile.color
     if (!/^#[0-9a-f]{6}$/.test(color)) invalid(`${JSON.stringify(color)} is not a colour of the form #rrggbb.`)
     const options = this.optionsOf(given)
-    const problem = given.playerOptions && this.game &&
-      choiceProblem(this.game, given.playerOptions, toolsOf(this.game).problemsBy)
+    const playerOptions = withoutUnset(given.playerOptions)
+    const problem = playerOptions && this.game && choiceProblem(this.game, playerOptions, toolsOf(this.game).problemsBy)
     if (problem) invalid(problem)
-    this.playerOptions = given.playerOptions ?? this.playerOptions
+    this.playerOptions = playerOptions ?? this.playerOptions
     const { refused, token: kept = null } = stored ?? {}
     const token = role === "play" ? kept ?? refused ?? fresh : role === "resume" ? kept : null
     if (token === fresh) this.freshToken = fresh
@@ -106,10 +106,10 @@ export class Seating {
   /** @throws ClientError if the game does not accept the options. */
   optionsOf(given: JoinOptions): RoomOptions | undefined {
     const { game } = this
-    const options = given.options && { ...optionRulesOf(game)?.defaults, ...given.options }
+    const options = given.options && { ...optionRulesOf(game)?.defaults, ...withoutUnset(given.options) }
     const Options = optionRulesOf(game)?.Options
     const problem = options && game &&
-      (Options ? toolsOf(game).problemsBy(Options)(options) : "the game has no options")
+      (Options ? toolsOf(game).problemsBy(Options)(options) ?? limitProblem(options) : "the game has no options")
     return problem ? invalid(roomOptionsProblem(problem)) : options
   }
 

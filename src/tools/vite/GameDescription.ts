@@ -10,13 +10,68 @@ import { Code, SourceWriter } from "../../protocol/described/Source.ts"
 import { isRecord } from "../../protocol/Records.ts"
 import { hasSecrets, ownViewOf, sharedViewOf } from "../../protocol/View.ts"
 
-/** The members that a client does not read. Every other one is described, so a new member needs no code here. */
-const unread: ReadonlySet<string> = new Set(["definition", "migrations", "parsing", "written"])
-
-/** The schemas of which a client only asks whether they exist. It reads views by `DescribedViews`, and the node checks moves. */
-const unchecked: ReadonlySet<string> = new Set(
-  ["State", "View", "PrivateView", "Event", "Action", "Effect", "Answer", "AccountData", "Command", "Summary"]
-)
+/**
+ * What a page gets of each member: all of it as data, or only that it exists. It reads views by `DescribedViews`, and the node
+ * checks moves. A member that is missing here is a type error.
+ */
+const inPage: Readonly<Record<Exclude<keyof AnyGame, "~types">, "whole" | "presence">> = {
+  absenceMs: "whole",
+  AccountData: "presence",
+  Action: "presence",
+  actionBytesMax: "whole",
+  ahead: "presence",
+  Answer: "presence",
+  bot: "presence",
+  Command: "presence",
+  contextView: "presence",
+  datedTimers: "whole",
+  definition: "presence",
+  Effect: "presence",
+  Event: "presence",
+  has: "whole",
+  hasGainedStep: "presence",
+  hasSecrets: "whole",
+  initial: "presence",
+  Input: "whole",
+  invariant: "presence",
+  lifetime: "whole",
+  lobbyView: "presence",
+  match: "whole",
+  migrations: "presence",
+  moves: "whole",
+  name: "whole",
+  options: "whole",
+  ordering: "whole",
+  outcome: "presence",
+  parsing: "presence",
+  playerOptions: "whole",
+  predict: "presence",
+  prediction: "whole",
+  predictMove: "presence",
+  predictPrivate: "presence",
+  prepare: "presence",
+  privateView: "presence",
+  PrivateView: "presence",
+  queue: "whole",
+  rateLimit: "whole",
+  remembers: "presence",
+  replays: "whole",
+  rewind: "whole",
+  run: "presence",
+  seats: "whole",
+  shownTimers: "whole",
+  startsAfreshAt: "whole",
+  State: "presence",
+  stateIn: "presence",
+  summary: "presence",
+  Summary: "presence",
+  tickRate: "whole",
+  undoVersion: "whole",
+  version: "whole",
+  view: "presence",
+  View: "presence",
+  written: "presence"
+}
 
 const orNull = <A>(describing: () => A): A | null => {
   try {
@@ -27,18 +82,30 @@ const orNull = <A>(describing: () => A): A | null => {
   }
 }
 
+const placeholderOf = (member: unknown, path: string): unknown =>
+  Schema.isSchema(member)
+    ? { ast: describe(Schema.Unknown) }
+    : typeof member === "function"
+    ? new Code(`absentRule(${JSON.stringify(path)})`)
+    : member && {}
+
 const dataOf = (member: unknown, path: string): unknown => {
-  if (unread.has(path)) return {}
   if (Schema.isSchema(member)) {
-    const how = { leavesFilters: true, isForCodec: false }
-    const ast = unchecked.has(path) ? null : orNull(() => describe(member as Schema.Schema<unknown>, how))
-    return { ast: ast ?? describe(Schema.Unknown) }
+    const ast = orNull(() => describe(member as Schema.Schema<unknown>, { leavesFilters: true, isForCodec: false }))
+    return ast === null ? placeholderOf(member, path) : { ast }
   }
-  if (typeof member === "function") return new Code(`absentRule(${JSON.stringify(path)})`)
+  if (typeof member === "function") return placeholderOf(member, path)
   if (!isRecord(member)) return member
-  const within = path === "" ? "" : `${path}.`
-  return Object.fromEntries(Object.entries(member).map(([name, inner]) => [name, dataOf(inner, within + name)]))
+  return Object.fromEntries(Object.entries(member).map(([name, inner]) => [name, dataOf(inner, `${path}.${name}`)]))
 }
+
+const membersOf = (game: AnyGame): Record<string, unknown> =>
+  Object.fromEntries(
+    Object.entries(game).map(([name, member]) => [
+      name,
+      inPage[name as keyof typeof inPage] === "whole" ? dataOf(member, name) : placeholderOf(member, name)
+    ])
+  )
 
 /** Whether the description has a filter that only the server runs. */
 const hasServerFilter = (part: unknown, seen = new Set<unknown>()): boolean => {
@@ -73,7 +140,7 @@ const sourceOf = (game: AnyGame, name: string, file: string): string => {
   const writer = new SourceWriter()
   const views = viewsOf(game)
   const importing = `import(${JSON.stringify(file)}).then((all) => all[${JSON.stringify(name)}])`
-  const members = writer.expression(dataOf(game, ""))
+  const members = writer.expression(membersOf(game))
   const parts = writer.expression({
     ...views && { views },
     ...(views === null || game.predictMove) && { loadRules: new Code(`() => ${importing}`) }

@@ -80,6 +80,23 @@ describe("a description", () => {
     assert.deepStrictEqual([prepared, other], [undefined, undefined])
   })
 
+  it("has nothing of the saved data, whose rules only the server runs", () => {
+    const { shop } = describeGames({
+      shop: gameOf(
+        Schema.Struct({ n: Schema.Int }),
+        { n: 0 },
+        {
+          Saved: Schema.Struct({ coins: Schema.Int, voucher: Schema.String }),
+          savedDefaults: { coins: 0, voucher: "WELCOME" },
+          savedMigrations: [(old) => ({ ...old, coins: 0 })],
+          leaderboards: { richest: (saved) => saved.coins }
+        }
+      )
+    }, "/game.ts")
+    assert.include(shop, "describedGame(")
+    assert.notMatch(shop!, /coins|WELCOME|richest/)
+  })
+
   it("gets the refusal from its node that a client with the rules gives itself", () => {
     const whole = gameOf(Schema.Struct({ n: Schema.Int }), { n: 0 })
     const action = { move: "add", arg: 3 }

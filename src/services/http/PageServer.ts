@@ -30,6 +30,8 @@ export interface PageSocket {
    * shared.
    */
   readonly sharedPages: ReadonlyArray<string>
+  /** The page's URL as the sender of a request knows it. It ends with a slash, and has no key. */
+  readonly publicUrl: (headers: IncomingHttpHeaders) => URL
   /** Lets other machines open the page until the node stops. Idempotent. */
   readonly share: Effect.Effect<void, GatewayError>
   /**

@@ -3,7 +3,8 @@ import type { IncomingMessage, RequestListener, ServerResponse } from "node:http
 import { pipeline } from "node:stream"
 import { refuse } from "../../layers/http/LimitedServer.ts"
 import { httpRequest } from "../../layers/network/sockets/Guarded.ts"
-import { urlOf } from "../../layers/network/sockets/RequestChecks.ts"
+import { hostOf, urlOf } from "../../layers/network/sockets/RequestChecks.ts"
+import { devOriginHeader } from "../../protocol/RoutesPath.ts"
 import type { DevNode } from "./DevCluster.ts"
 
 export const path = "/api/backend"
@@ -19,7 +20,8 @@ const noNode = "No node answers. See Vite's terminal."
 /** With `via`, the node never takes the caller for a page on this machine. It does not know the dev server's origins. */
 export const headersFor = ({ host }: URL, request: IncomingMessage): IncomingMessage["headers"] => {
   const { origin: _, ...headers } = endToEnd(request)
-  return { ...headers, host, via: "1.1 vite" }
+  const scheme = "encrypted" in request.socket ? "https" : "http"
+  return { ...headers, host, via: "1.1 vite", [devOriginHeader]: `${scheme}://${hostOf(request.headers)}` }
 }
 
 export const forward = (target: URL, request: IncomingMessage, response: ServerResponse): void => {
@@ -27,11 +29,12 @@ export const forward = (target: URL, request: IncomingMessage, response: ServerR
   const { method } = request
   const forwarded = httpRequest(target.href, { method, headers: headersFor(target, request), agent: false })
   forwarded.on("error", fail).once("response", (answer) => {
-    pipeline(answer, response.writeHead(answer.statusCode!, endToEnd(answer)), () => {})
+    response.writeHead(answer.statusCode!, endToEnd(answer)).flushHeaders()
+    pipeline(answer, response, () => {})
   })
   response.once("close", () => forwarded.destroy())
-  // Node frames no body of a GET, so the node could read it as a second request.
-  if (["POST", "PUT", "PATCH"].includes(method!)) request.pipe(forwarded)
+  // Without a length, Node frames no body of a GET or DELETE, so the node could read it as a second request.
+  if (["POST", "PUT", "PATCH"].includes(method!) || "content-length" in request.headers) request.pipe(forwarded)
   else forwarded.end()
 }
 

@@ -11,7 +11,9 @@ import { CurrentGame } from "../../../services/host/CurrentGame.ts"
 import * as HookErrors from "./HookErrors.ts"
 
 /** A failure whose `detail` the client may read. `problem` is for the log. */
-export class Obstacle extends Data.TaggedError("Obstacle")<{ readonly detail: string; readonly problem?: string }> {}
+export class Obstacle
+  extends Data.TaggedError("Obstacle")<{ readonly detail: string; readonly problem?: string; readonly isLimit?: true }>
+{}
 
 export interface Credentials extends AuthRequest {
   /** The secret of the browser's guest. It comes with a token too, so that the guest's data can follow. */
@@ -24,7 +26,7 @@ const failed = (detail: string): AuthError => new AuthError({ reason: "failed", 
 
 const obstacleOf = ({ detail, reason }: RoomsError): Obstacle =>
   reason === "limit"
-    ? new Obstacle({ detail })
+    ? new Obstacle({ detail, isLimit: true })
     : reason === "unavailable"
     ? detail.includes(playStopped)
       ? new Obstacle({ detail: "Play is paused while the game moves to another server. Try again soon." })

@@ -29,6 +29,7 @@ import {
   operatorTokenProblem,
   otherOrigins,
   outsideOf,
+  publicUrlOf,
   refusalOf,
   refuseUpgrade
 } from "../../network/sockets/RequestChecks.ts"
@@ -435,6 +436,7 @@ const make = (options: PageServerOptions) =>
       get sharedPages() {
         return outside[0] === undefined ? addresses.map(pageAt(portOutside, key)) : [`${outside[0].href}#key=${key}`]
       },
+      publicUrl: (headers) => publicUrlOf(headers, outside, (name) => `http://${name}/`),
       share,
       ...keys,
       ...tokens,
@@ -481,6 +483,7 @@ const mounted = Effect.fnUntraced(function*(options: PageServerOptions, mount: M
     ...Tickets.make(),
     page: `${mount.scheme}://localhost${mount.path}/#key=${keys.ownKey}`,
     sharedPages,
+    publicUrl: (headers) => publicUrlOf(headers, outside, (name) => `${mount.scheme}://${name}${mount.path}/`),
     share: because("address", "This game runs inside an app, which decides where it listens."),
     isProxied: true,
     visitor: visitorOf,

@@ -124,7 +124,7 @@ const viewOf = (game: AnyGame, state: RoomState, player: Player): Call<PlayerVie
     structuredClone({ view: Secrets.sharedView(game, state.game), privateView: Secrets.privateView(game, state, seat) })
   )
   return views instanceof Failed
-    ? new RoomsError({ reason: "failed", detail: `The game's view has failed: ${describe(views.thrown)}` })
+    ? new RoomsError({ reason: "failed", detail: `The game's view has failed: ${describe(views.thrown, 0)}` })
     : Effect.succeed({ id, seq: state.seq, seat, ...views })
 }
 

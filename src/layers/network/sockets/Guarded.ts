@@ -9,6 +9,7 @@ import type { EventEmitter } from "node:events"
 import type * as Http from "node:http"
 import * as Net from "node:net"
 import { report } from "./HandlerErrors.ts"
+import { hasUnread } from "./Turns.ts"
 
 /** An `import` would evaluate the module's lazy exports, which load Node's WebSocket client and TLS. */
 const http = process.getBuiltinModule("node:http")
@@ -59,7 +60,9 @@ export const connectTls = (options: Net.TcpNetConnectOpts & { readonly host: str
  * or the previous response.
  */
 const headersMs = 5_000
-const requestMs = 5_000
+const requestMs = 180_000
+/** A body that is still incomplete after each such period must have grown by this much, which is 50 kbit/s. */
+const bodyPace = { everyMs: 5_000, bytesMin: 32 * 1_024 } as const
 /**
  * How often timeouts are checked. Expired connections are closed in one batch, so a short interval keeps batches small.
  */
@@ -86,10 +89,30 @@ const callBackOnClose = (_request: Http.IncomingMessage, response: Http.ServerRe
   }
 }
 
+const keepPace = (request: Http.IncomingMessage): void => {
+  const { headers, socket } = request
+  if (!("transfer-encoding" in headers) && Number(headers["content-length"] ?? 0) === 0) return
+  let bytesRead = socket.bytesRead
+  const timer = setTimeout(() => {
+    if (request.complete) return
+    // Input that waits for its turn is not the sender's fault.
+    if (socket.bytesRead - bytesRead < bodyPace.bytesMin && !hasUnread(socket)) return void socket.destroy()
+    bytesRead = socket.bytesRead
+    timer.refresh()
+  }, bodyPace.everyMs).unref()
+  request.once("close", () => clearTimeout(timer))
+}
+
+const pausing = new WeakSet<Http.ServerResponse>()
+
+/** The answer may pause for as long as it likes, as an event stream does. TCP then finds out whether its client is still there. */
+export const allowPauses = (response: Http.ServerResponse): void => void pausing.add(response)
+
 /** A client that has sent its whole request and waits for the answer is not stuck. Each handler has a time limit of its own. */
 const waitForAnswer = (request: Http.IncomingMessage, response: Http.ServerResponse): void =>
   void response.on("timeout", (socket: Net.Socket) => {
-    if (response.headersSent || !request.complete) socket.destroy()
+    if (pausing.has(response) && socket.writableLength === 0) socket.setKeepAlive(true, stuckMs)
+    else if (response.headersSent || !request.complete) socket.destroy()
   })
 
 const releases = new WeakMap<object, () => void>()
@@ -125,7 +148,10 @@ export const httpServer = (answer: Http.RequestListener): Http.Server => {
   const server = guarded(http.createServer({ headersTimeout: headersMs, requestTimeout: requestMs }, answer))
   lookOnlyWhileConnected(server)
   server.timeout = stuckMs
-  server.prependListener("request", callBackOnClose).prependListener("request", waitForAnswer)
+  server.prependListener("request", callBackOnClose).prependListener("request", waitForAnswer).prependListener(
+    "request",
+    keepPace
+  )
   return server.prependListener("connection", guarded).on("clientError", (_error, socket) => socket.destroy())
 }
 

@@ -80,6 +80,20 @@ export const inside = ({ headers, url = "/" }: IncomingMessage, outside: Readonl
   return url.slice(Math.max(0, ...matching.map(({ pathname }) => pathname.length - 1)))
 }
 
+/**
+ * The URL at which a request's sender knows the page: the public URL that it names, or else the first. A header only
+ * chooses among them, so it cannot send others to a stranger's site. Without public URLs, `direct` gives the URL of a host.
+ */
+export const publicUrlOf = (
+  headers: IncomingHttpHeaders,
+  outside: ReadonlyArray<URL>,
+  direct: (host: string) => string
+): URL => {
+  const named = [String(headers["x-forwarded-host"]).toLowerCase(), hostOf(headers)]
+  return named.flatMap((name) => outside.filter(({ host }) => host === name))[0] ?? outside[0] ??
+    new URL(direct(hostOf(headers)))
+}
+
 /** The health check that a request asks for, if any. */
 export const healthCheckOf = ({ url = "" }: IncomingMessage): string | null =>
   /^\/(alive|ready|serving)(?:\?|$)/.exec(url)?.[1] ?? null
@@ -99,7 +113,8 @@ export const isRemoteOrigin = (origin: string): boolean =>
   !/^https?:\/\/(?:(?:[^/:]+\.)?localhost|127(?:\.\d+){3}|0\.0\.0\.0|\[::1\])(?::\d+)?$/.test(origin)
 
 /** HTTP/2 has no `Host` header. */
-const hostOf = (headers: IncomingHttpHeaders): string => String(headers.host ?? headers[":authority"]).toLowerCase()
+export const hostOf = (headers: IncomingHttpHeaders): string =>
+  String(headers.host ?? headers[":authority"]).toLowerCase()
 
 /** Whether no page of another origin has sent the request. A proxy may have moved the host into a header of its own. */
 export const isSameOrigin = (headers: IncomingHttpHeaders): boolean =>

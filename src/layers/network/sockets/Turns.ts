@@ -23,7 +23,7 @@ const turnMsMost = 8
 const catchUpMsMost = 100
 /** The most that one piece of work is charged, so that at least two fit in a turn. */
 const pieceMsMost = turnMsLeast / 2
-/** The chunk size for queued input: about thirty small messages. */
+/** The chunk size for queued input other than a request's body: about thirty small messages. */
 const portionBytes = 512
 /** The rate and burst size above which a connection gets low priority. A player sends about a third of this rate. */
 const bytesPerSecond = 24 * 1_024
@@ -154,6 +154,23 @@ export const exempt = (socket: Socket): () => void => {
   return () => void exempted.delete(socket)
 }
 
+const bodyBytesLeft = new WeakMap<Socket, number>()
+
+/**
+ * The socket's next bytes are a request's body, which costs no more in a large chunk than in a small one. It still waits
+ * for its turns. The last chunk ends with the body, give or take the part that came with the headers.
+ */
+export const expectBody = (socket: Socket, bytes: number): void => void bodyBytesLeft.set(socket, bytes)
+
+const portionBytesOf = (socket: Socket): number => Math.max(portionBytes, bodyBytesLeft.get(socket) ?? 0)
+
+const takePortion = (socket: Socket, input: Buffer): Buffer => {
+  const portion = exempted.has(socket) ? input : input.subarray(0, portionBytesOf(socket))
+  const left = bodyBytesLeft.get(socket) ?? 0
+  if (left > 0) bodyBytesLeft.set(socket, left - portion.length)
+  return portion
+}
+
 const unread = new WeakSet<object>()
 
 /** Whether input from this socket waits for its turn. */
@@ -176,7 +193,7 @@ export const keep = (socket: Socket): void => {
   const reader: Reader = {
     resume: () => {
       if (rest === null || socket.destroyed) return
-      const portion = exempted.has(socket) ? rest : rest.subarray(0, portionBytes)
+      const portion = takePortion(socket, rest)
       rest = rest.length > portion.length ? rest.subarray(portion.length) : null
       if (rest === null) unread.delete(socket)
       // Send all replies to this chunk in one write.
@@ -186,7 +203,7 @@ export const keep = (socket: Socket): void => {
     }
   }
   const wait = (bytes: number): void => {
-    const isFirst = exempted.has(socket) || allowance.take(Math.min(bytes, portionBytes), performance.now())
+    const isFirst = exempted.has(socket) || allowance.take(Math.min(bytes, portionBytesOf(socket)), performance.now())
     const readers = isFirst ? laneNow().readers : last
     readers.add(reader)
     schedule()
@@ -208,7 +225,7 @@ export const keep = (socket: Socket): void => {
     const lane = laneNow()
     if (chunk.length <= portionBytes && !lane.isOver && allowance.take(chunk.length, performance.now())) {
       let takesMore = true
-      spend(() => takesMore = push(chunk), pieceMsMost, lane)
+      spend(() => takesMore = push(takePortion(socket, chunk)), pieceMsMost, lane)
       return takesMore
     }
     rest = chunk

@@ -24,12 +24,17 @@ export const noRules: PlayerRules = {
   isRated: false
 }
 
-/** Runs the game's own code under its time limit. `what` begins the message if it fails. */
-export const running = <A>(reason: RoomsError["reason"], what: string, task: () => A): Effect.Effect<A, RoomsError> =>
+/** Runs the game's own code under its time limit. `what` begins the message if it fails. Ask for stack frames only if no caller gets that. */
+export const running = <A>(
+  reason: RoomsError["reason"],
+  what: string,
+  task: () => A,
+  framesMax: number = 0
+): Effect.Effect<A, RoomsError> =>
   Effect.suspend(() => {
     const result = attempt(task)
     return result instanceof Failed
-      ? new RoomsError({ reason, detail: `${what}: ${describe(result.thrown)}` })
+      ? new RoomsError({ reason, detail: `${what}: ${describe(result.thrown, framesMax)}` })
       : Effect.succeed(result)
   })
 

@@ -32,6 +32,9 @@ import type { PlayerRow, PlayerTables } from "./PlayerTables.ts"
 import { isRebuilding } from "./Ranker.ts"
 import { RankingTables } from "./RankingTables.ts"
 
+/** Only the log learns of a result that cannot be settled, so that message has the top of the stack. */
+const loggedFrames = 4
+
 const playersPerListMax = 250
 
 const invalid = (field: string, detail: string): RoomsError => new RoomsError({ reason: "invalid", field, detail })
@@ -274,7 +277,7 @@ class Store {
       const change = yield* running("failed", `The rules have failed for seat ${seat}`, () => {
         const progress = Settling.settled(rules, progressOf(row), { result, stakes }, seat)
         return changeOf(rules, { ...row, name, unusedSinceMs: null }, progress)
-      })
+      }, loggedFrames)
       const { notes } = this.tables
       const met = stakes.skills &&
         Meetings.noteAfter(yield* notes.read("met", row.player), stakes, seat, yield* Clock.currentTimeMillis)

@@ -87,7 +87,7 @@ it("an overloaded process reads all of its players, and its visitors only a few 
   assert.ok(new Set(heard.visitor).size >= 6, `visitors are read in ${new Set(heard.visitor).size} turns`)
 })
 
-it("a trusted request's body is not throttled, but the next request on its connection is", async () => {
+it("a body is read in large chunks only if it is trusted or declares its length, and the next request is not", async () => {
   const limited = LimitedServer.make((request, response) => {
     let largest = 0
     request.on("data", ({ length }) => largest = Math.max(largest, length)).on("end", () => response.end(`${largest}`))
@@ -96,11 +96,14 @@ it("a trusted request's body is not throttled, but the next request on its conne
   await once(gate.listen(0, "127.0.0.1"), "listening")
   const agent = new Agent({ keepAlive: true, maxSockets: 1 })
   closing.push(() => agent.destroy(), () => gate.close())
-  const post = async (path: string, bytes: number) => {
+  const post = async (path: string, bytes: number, isDeclared: boolean) => {
     const sent = request({ agent, host: "127.0.0.1", port: (gate.address() as AddressInfo).port, method: "POST", path })
+    if (!isDeclared) sent.setHeader("transfer-encoding", "chunked")
     const [response] = await once(sent.end(Buffer.alloc(bytes)), "response")
     return { largest: Number(await text(response)), isReused: sent.reusedSocket }
   }
-  assert.ok((await post("/trusted", 4_000_000)).largest > 16_000)
-  assert.deepEqual(await post("/stranger", 20_000), { largest: 512, isReused: true })
+  for (const [path, isDeclared] of [["/trusted", false], ["/stranger", true]] as const) {
+    assert.ok((await post(path, 1_000_000, isDeclared)).largest > 16_000)
+    assert.deepEqual(await post("/stranger", 20_000, false), { largest: 512, isReused: true })
+  }
 })

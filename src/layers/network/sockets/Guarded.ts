@@ -9,7 +9,6 @@ import type { EventEmitter } from "node:events"
 import type * as Http from "node:http"
 import * as Net from "node:net"
 import { report } from "./HandlerErrors.ts"
-import { hasUnread } from "./Turns.ts"
 
 /** An `import` would evaluate the module's lazy exports, which load Node's WebSocket client and TLS. */
 const http = process.getBuiltinModule("node:http")
@@ -89,7 +88,7 @@ const callBackOnClose = (_request: Http.IncomingMessage, response: Http.ServerRe
   }
 }
 
-const keepPace = (request: Http.IncomingMessage): void => {
+const keepPace = (request: Http.IncomingMessage, hasUnread: (socket: Net.Socket) => boolean): void => {
   const { headers, socket } = request
   if (!("transfer-encoding" in headers) && Number(headers["content-length"] ?? 0) === 0) return
   let bytesRead = socket.bytesRead
@@ -143,8 +142,11 @@ const lookOnlyWhileConnected = (server: Http.Server & { connectionsCheckingInter
   })
 }
 
-/** An HTTP server that silently closes connections that are too slow or do not speak HTTP. */
-export const httpServer = (answer: Http.RequestListener): Http.Server => {
+/** An HTTP server that silently closes connections that are too slow or do not speak HTTP. `hasUnread`: its input waits for its turn. */
+export const httpServer = (
+  answer: Http.RequestListener,
+  hasUnread: (socket: Net.Socket) => boolean = () => false
+): Http.Server => {
   const server = guarded(http.createServer({ headersTimeout: headersMs, requestTimeout: requestMs }, answer))
   lookOnlyWhileConnected(server)
   server.timeout = stuckMs

@@ -151,7 +151,7 @@ export const make = (answer: RequestListener, options: Options): LimitedServer =
     Turns.expectBody(request.socket, Number(request.headers["content-length"] ?? 0))
     if (isAllowed(request)) answer(request, response)
     else refuse(response, 429, tooManyRequests)
-  })
+  }, Turns.hasUnread)
   if (proxies !== null) server.keepAliveTimeout = proxyKeepAliveMs
   // A proxy's connection cannot be attributed to a client before a request arrives, so it counts as local.
   const callerOf = (remote: string): Source => ({

@@ -150,10 +150,8 @@ export const httpServer = (
   const server = guarded(http.createServer({ headersTimeout: headersMs, requestTimeout: requestMs }, answer))
   lookOnlyWhileConnected(server)
   server.timeout = stuckMs
-  server.prependListener("request", callBackOnClose).prependListener("request", waitForAnswer).prependListener(
-    "request",
-    keepPace
-  )
+  server.prependListener("request", callBackOnClose).prependListener("request", waitForAnswer)
+  server.prependListener("request", (request) => keepPace(request, hasUnread))
   return server.prependListener("connection", guarded).on("clientError", (_error, socket) => socket.destroy())
 }
 

@@ -89,7 +89,8 @@ const measure = async (checkout, project) => {
   const server = await serve(checkout, project)
   const room = await server.enter("table", "ada")
   await room.moves.mark(0)
-  await sleep(2_000)
+  // A server compacts its heap once, soon after its start.
+  await sleep(6_000)
   await post("stall")
   const before = { atMs: performance.now(), cpuMs: cpuMs(server.pid), megabytes: peakMegabytes(server.pid) }
   const backup = hostless(checkout, project, "backup", "all.backup", "--url", url)

@@ -10,8 +10,11 @@ import type * as Http from "node:http"
 import * as Net from "node:net"
 import { report } from "./HandlerErrors.ts"
 
-/** An `import` would evaluate the module's lazy exports, which load Node's WebSocket client and TLS. */
-const http = process.getBuiltinModule("node:http")
+/**
+ * An `import` would evaluate the module's lazy exports, which load Node's WebSocket client and TLS. This is a function because
+ * the lab loads this file in a browser.
+ */
+const http = () => process.getBuiltinModule("node:http")
 
 interface Closable {
   readonly destroy: (error: Error) => unknown
@@ -147,7 +150,7 @@ export const httpServer = (
   answer: Http.RequestListener,
   hasUnread: (socket: Net.Socket) => boolean = () => false
 ): Http.Server => {
-  const server = guarded(http.createServer({ headersTimeout: headersMs, requestTimeout: requestMs }, answer))
+  const server = guarded(http().createServer({ headersTimeout: headersMs, requestTimeout: requestMs }, answer))
   lookOnlyWhileConnected(server)
   server.timeout = stuckMs
   server.prependListener("request", callBackOnClose).prependListener("request", waitForAnswer)
@@ -156,13 +159,13 @@ export const httpServer = (
 }
 
 export const httpRequest = (url: string, options: Http.RequestOptions): Http.ClientRequest =>
-  guarded(http.request(url, options))
+  guarded(http().request(url, options))
 
 /** The scheme of somebody else's server, or null if it is not a server of `node:http` or `node:https`. */
 export const schemeOf = (server: unknown): "http" | "https" | null =>
   server instanceof process.getBuiltinModule("node:https").Server
     ? "https"
-    : server instanceof http.Server
+    : server instanceof http().Server
     ? "http"
     : null
 

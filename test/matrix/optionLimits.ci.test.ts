@@ -1,6 +1,6 @@
 /** Options work up to each of their limits. Past one they are refused at once, although the game's schema allows them. */
 import assert from "node:assert/strict"
-import { it } from "vitest"
+import { it, onTestFinished, vi } from "vitest"
 import { z } from "zod"
 import { game } from "../../src/entries/games.ts"
 import { failureOf } from "./guests.ts"
@@ -47,3 +47,14 @@ inModes(it)(["embedded", "LAN"] as const)("%s", (way) =>
       }
     }
   }))
+
+inModes(it)(["embedded", "LAN"] as const)(
+  "the first client does not choose the main room's options: %s",
+  (way) =>
+    story(way, Garden, null, async (running) => {
+      const warn = vi.spyOn(console, "warn").mockImplementation(() => {})
+      onTestFinished(() => warn.mockRestore())
+      const room = await running.join("Ada", { room: "main", options: { title: "Mine" } })
+      assert.deepEqual(room.options, {})
+    })
+)

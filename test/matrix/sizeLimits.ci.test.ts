@@ -11,7 +11,7 @@ import { staged } from "./players/stage.ts"
 
 /** The text with which `wrap` gives a value of exactly this size. */
 const textFor = (bytes, wrap = (text) => text) => {
-  let text = "x".repeat(bytes)
+  let text = "x".repeat(bytes - encodeBody(wrap(""), "msgpack").length)
   while (encodeBody(wrap(text), "msgpack").length > bytes) text = text.slice(1)
   assert.equal(encodeBody(wrap(text), "msgpack").length, bytes)
   return text
@@ -20,6 +20,7 @@ const asMove = (arg) => ({ move: "say", arg })
 const asSaved = (note) => ({ note })
 
 const Text = z.string()
+const Lists = z.record(Text, z.array(Text))
 const Notes = (members) =>
   game({
     State: z.object({ heard: z.int(), summary: z.int(), pages: z.array(Text) }),
@@ -56,6 +57,20 @@ const limits = {
   "A room's name": { use: ({ open }, length) => open("Ada", { token: "ada", room: "я".repeat(length) }) },
   "A move": { use: sending },
   "A move, with the largest `actionBytesMax`": { members: { actionBytesMax: 15_360 }, use: sending },
+  "A room's or a player's options": {
+    members: { Options: Lists, defaults: {}, PlayerOptions: Lists, playerDefaults: {} },
+    use: async ({ open }, bytes) => {
+      const lists = Object.fromEntries(
+        ["a", "b", "c", "d", "e", "f", "g"].map((name) => [name, Array(32).fill("x".repeat(64))])
+      )
+      const withRest = (text) => ({ ...lists, h: [...Array(8).fill("x".repeat(64)), text] })
+      const options = withRest(textFor(bytes, withRest))
+      for (const where of [{ room: "table" }, { unlisted: true }, { quickMatch: true }]) {
+        const page = await open(Object.keys(where)[0], { token: "ada", ...where, options, playerOptions: options })
+        assert.deepEqual(page.options, options)
+      }
+    }
+  },
   "An input": {
     members: { Input: Text, step: (state, inputs) => inputs.forEach(({ input }) => state.heard = input.length) },
     use: async (stage, bytes) => {

@@ -137,8 +137,9 @@ export class AttachedRooms {
    */
   optionsOf(room: RoomId): RoomOptions | null | undefined {
     const state = this.stateOf(room)
-    const wanted = state === null ? this.all.get(room)?.options : state.options
-    return room === mainRoom ? wanted ?? null : wanted
+    // Everybody shares the main room, so its first client does not choose its options.
+    if (room === mainRoom) return state?.options ?? null
+    return state === null ? this.all.get(room)?.options : state.options
   }
 
   watch(room: RoomId, from = this.stateOf(room)): void {

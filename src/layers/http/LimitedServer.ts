@@ -148,7 +148,7 @@ export const make = (answer: RequestListener, options: Options): LimitedServer =
     // `limitConnections` closed this connection for pipelining requests.
     if (request.socket.destroyed) return
     if (options.isTrusted?.(request) === true) response.once("close", Turns.exempt(request.socket))
-    Turns.expectBody(request.socket, Number(request.headers["content-length"] ?? 0))
+    Turns.expectBody(request)
     if (isAllowed(request)) answer(request, response)
     else refuse(response, 429, tooManyRequests)
   }, Turns.hasUnread)

@@ -25,6 +25,8 @@ export const headersFor = ({ host }: URL, request: IncomingMessage): IncomingMes
 }
 
 export const forward = (target: URL, request: IncomingMessage, response: ServerResponse): void => {
+  // The caller may have left while the node was starting.
+  if (request.socket.destroyed) return
   const fail = (): void => response.headersSent ? void response.destroy() : refuse(response, 503, noNode)
   const { method } = request
   const forwarded = httpRequest(target.href, { method, headers: headersFor(target, request), agent: false })

@@ -123,7 +123,8 @@ const make = Effect.fnUntraced(function*(socket: PageSocket) {
     const target = NodeHttpServerRequest.toServerResponse(request)
     const aborting = new AbortController()
     const { signal } = aborting
-    target.once("close", () => target.writableFinished || aborting.abort())
+    // Nobody reads the body of an answer to HEAD.
+    target.once("close", () => (target.writableFinished && method !== "HEAD") || aborting.abort())
     const reported = (thrown: unknown): Effect.Effect<void> =>
       report("routes", describe(thrown), [tokenOf(request) ?? ""])
     const account = async (): Promise<Caller | null> =>

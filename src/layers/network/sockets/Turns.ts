@@ -9,6 +9,7 @@
  * Players and visitors have separate turns. An overloaded process thus admits newcomers slowly, and still answers the pings
  * of its players, who would otherwise all reconnect and add to the load.
  */
+import type { IncomingMessage } from "node:http"
 import type { Socket } from "node:net"
 import { performance } from "node:perf_hooks"
 import { TokenBucket } from "../../../core/network/admission/TokenBucket.ts"
@@ -154,20 +155,28 @@ export const exempt = (socket: Socket): () => void => {
   return () => void exempted.delete(socket)
 }
 
-const bodyBytesLeft = new WeakMap<Socket, number>()
+/** A body of unknown length may be framed in tiny pieces, and parsing this much of those takes about a turn. */
+const framedPortionBytes = 4_096
+
+const bodies = new WeakMap<Socket, { readonly request: IncomingMessage; bytesLeft: number }>()
 
 /**
- * The socket's next bytes are a request's body, which costs no more in a large chunk than in a small one. It still waits
- * for its turns. The last chunk ends with the body, give or take the part that came with the headers.
+ * Reads the request's body in larger chunks, which still wait for their turns. If it declares its length, a large chunk costs
+ * no more than a small one. The last one then ends with the body, give or take the part that came with the headers.
  */
-export const expectBody = (socket: Socket, bytes: number): void => void bodyBytesLeft.set(socket, bytes)
+export const expectBody = (request: IncomingMessage): void =>
+  void bodies.set(request.socket, { request, bytesLeft: Number(request.headers["content-length"] ?? 0) })
 
-const portionBytesOf = (socket: Socket): number => Math.max(portionBytes, bodyBytesLeft.get(socket) ?? 0)
+const portionBytesOf = (socket: Socket): number => {
+  const body = bodies.get(socket)
+  return body === undefined || body.request.complete ? portionBytes : Math.max(framedPortionBytes, body.bytesLeft)
+}
 
 const takePortion = (socket: Socket, input: Buffer): Buffer => {
   const portion = exempted.has(socket) ? input : input.subarray(0, portionBytesOf(socket))
-  const left = bodyBytesLeft.get(socket) ?? 0
-  if (left > 0) bodyBytesLeft.set(socket, left - portion.length)
+  const body = bodies.get(socket)
+  if (body?.request.complete === true) bodies.delete(socket)
+  else if (body !== undefined) body.bytesLeft -= portion.length
   return portion
 }
 

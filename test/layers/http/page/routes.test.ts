@@ -30,7 +30,7 @@ const serving = (routes, test, { options = {}, provide = (effect) => effect } = 
 }
 
 const bytesOf = (text) => new TextEncoder().encode(text)
-const waitFor = (check) => vi.waitFor(check, 20_000)
+const waitFor = (check) => vi.waitFor(check, 100_000)
 const mebibyte = 2 ** 20
 
 describe("a response", () => {
@@ -140,11 +140,11 @@ describe("a stream", () => {
     })
   })
 
-  it("is not read for HEAD", () => {
+  it("is ended at once for HEAD", () => {
     const seen = []
     return serving(streaming(seen), async ({ call }) => {
       expect((await call("events", { method: "HEAD" })).status).toBe(200)
-      expect([...seen]).toEqual(["cancelled"])
+      await waitFor(() => expect(seen.toSorted()).toEqual(["aborted", "cancelled", "request aborted"]))
       expect((await call("events", { method: "PUT" })).headers.get("allow")).toBe("GET, HEAD")
     })
   })

@@ -104,6 +104,6 @@ it("a body is read in large chunks only if it is trusted or declares its length,
   }
   for (const [path, isDeclared] of [["/trusted", false], ["/stranger", true]] as const) {
     assert.ok((await post(path, 1_000_000, isDeclared)).largest > 16_000)
-    assert.deepEqual(await post("/stranger", 20_000, false), { largest: 512, isReused: true })
+    assert.deepEqual(await post("/stranger", 20_000, false), { largest: 4_096, isReused: true })
   }
 })

@@ -37,9 +37,11 @@ slow(it)("logs a repeated failure at a bounded rate, counts every one, and still
     throw new Error(["mail is down", "wallet is down", `no row ${key}`][item])
   }
   return withGuests("Raft", game, { onEffect }, async (guests, world, logs) => {
-    const [room, before] = [await guests.join(), failuresCounted()]
+    const before = failuresCounted()
     const linesWith = (text: string) => logs.filter((line) => line.includes(text)).length
     for (const item of [0, 1, 2]) {
+      // One player's moves would wait once their share of the room's effects is used up.
+      const room = await guests.join()
       await room.moves.buy({ item, times: 50 })
       await world.sleep(1_000)
     }

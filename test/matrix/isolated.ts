@@ -82,6 +82,10 @@ const [edited, second] = [{ name: "1b", version: 1 }, { name: "2a", version: 2 }
 export const stories = {
   "one instance is stopped": deploy("A", "N", "stop"),
   "one instance is killed": deploy("A", "N", "kill"),
+  "one instance whose moves may run ahead of the journal is killed": (stage) => {
+    stage.running.release = { ...stage.running.release, journalSync: 1_000 }
+    return deploy("A", "N", "kill")(stage)
+  },
   "two are stopped for a new version": deploy("AB", "MN", "stop", second),
   "two are killed for a new version": deploy("AB", "MN", "kill", second),
   "two are stopped for edited rules": deploy("AB", "MN", "stop", edited),

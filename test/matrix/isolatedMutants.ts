@@ -15,7 +15,7 @@ const mutant = (lacks: string, title: Scenario["title"], caughtBy: RegExp, chang
 export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   mutant(
     "storing actions while a successor waits",
-    killed,
+    "one instance whose moves may run ahead of the journal is killed",
     /^lost/,
     edit(
       "core/cluster/Membership.ts",

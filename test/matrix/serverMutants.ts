@@ -42,7 +42,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "syncing a move before it is acknowledged",
     edits: [
-      edit("layers/peer/journal/JournalWriter.ts", "syncer.written(this.writing)", "background.written([])")
+      edit("layers/peer/journal/JournalWriter.ts", "syncer.written(this.writing)", "syncer.written([])")
     ],
     scenario: { kind: "damage" },
     caughtBy: /^lost:/

@@ -5,7 +5,7 @@ import type { Scenario } from "./syncStories.ts"
 const [policy, journal] = ["core/room/Durability.ts", "layers/peer/journal/JournalWriter.ts"]
 const engine = "layers/server/RunnerEngine.ts"
 
-const unheld = edit(journal, "syncer.written(this.writing)", "background.written([])")
+const unheld = edit(journal, "syncer.written(this.writing)", "syncer.written([])")
 
 const unsynced = (what: string, change: Edit): Mutant<Scenario> => ({
   lacks: `syncing ${what}`,

@@ -1,6 +1,10 @@
 /** The mutation harness itself. `npm run mutants` runs the mutants. */
+import { spawnSync } from "node:child_process"
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs"
+import { tmpdir } from "node:os"
+import { join, relative, resolve, sep } from "node:path"
 import { runInNewContext } from "node:vm"
-import { assert, describe, it } from "vitest"
+import { assert, describe, it, onTestFinished } from "vitest"
 import { all } from "./all.ts"
 import { edit } from "./Mutant.ts"
 import { switchedSources, withSwitches } from "./switches.ts"
@@ -11,8 +15,18 @@ describe("the mutants", () => {
     assert.strictEqual(new Set(all.map(({ name }) => name)).size, all.length)
   })
 
-  it("all apply to the current sources", () => {
-    assert.isNotEmpty(switchedSources(all))
+  // After a rename, an edit may still apply. It would then throw instead of removing its rule.
+  it("all apply to the current sources, and use only names that those have", () => {
+    const sources = switchedSources(all)
+    assert.isNotEmpty(sources)
+    const directory = mkdtempSync(join(tmpdir(), "hostless-mutants-"))
+    onTestFinished(() => rmSync(directory, { recursive: true }))
+    for (const [path, text] of sources) writeFileSync(join(directory, relative("src", path).replaceAll(sep, "-")), text)
+    const settings = { env: { builtin: true, browser: true, node: true }, globals: { activeMutant: "readonly" } }
+    writeFileSync(join(directory, ".oxlintrc.json"), JSON.stringify(settings))
+    const lint = [resolve("node_modules/oxlint/bin/oxlint"), "--allow=all", "--deny=no-undef", "--format=unix"]
+    const { status, stdout } = spawnSync(process.execPath, lint, { cwd: directory, encoding: "utf8" })
+    assert.equal(status, 0, stdout)
   })
 })
 

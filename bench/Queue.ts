@@ -67,10 +67,10 @@ const waitingRoom = (number: number): Room.RoomState => {
   return drafts.reduce(after, opened(`code--${number}` as RoomId))
 }
 
-const cpuMs = (): number => {
-  const { system, user } = process.cpuUsage()
-  return (system + user) / 1_000
-}
+const msOf = ({ system, user }: NodeJS.CpuUsage): number => (system + user) / 1_000
+const cpuMs = (): number => msOf(process.cpuUsage())
+/** The time in which other threads and processes had the core is not the queue's. */
+const threadMs = (): number => msOf(process.threadCpuUsage())
 
 const crowd = Effect.fnUntraced(function*(size: number, seconds: number, hasStandby: boolean) {
   const arrivals = size === 0 ? 0 : size + seconds * 1_000 / churnEveryMs
@@ -110,15 +110,14 @@ const crowd = Effect.fnUntraced(function*(size: number, seconds: number, hasStan
     )
 
   const beganMs = cpuMs()
-  let ticked = { cpuMs: beganMs, atMs: performance.now() }
+  let ticked = { threadMs: threadMs(), atMs: performance.now() }
   const delays: Array<{ readonly ms: number; readonly fromMs: number; readonly untilMs: number }> = []
   const collections: Array<{ readonly startTime: number; readonly duration: number }> = []
   const observer = new PerformanceObserver((list) => collections.push(...list.getEntries()))
   observer.observe({ entryTypes: ["gc"] })
   const timer = setInterval(() => {
-    const now = { cpuMs: cpuMs(), atMs: performance.now() }
-    // The time in which other processes had the core is not the queue's.
-    const ms = Math.min(now.cpuMs - ticked.cpuMs, now.atMs - ticked.atMs)
+    const now = { threadMs: threadMs(), atMs: performance.now() }
+    const ms = Math.min(now.threadMs - ticked.threadMs, now.atMs - ticked.atMs)
     if (ms > tickEveryMs) delays.push({ ms, fromMs: ticked.atMs, untilMs: now.atMs })
     ticked = now
     const record = records.shift()

@@ -72,18 +72,24 @@ const methodOf = (rooms: RoomsService, name: CallName): OtherCalls[string] => (b
     (result) => returnsFile(name) ? { file: result } : result
   )
 
-const answer = Effect.fnUntraced(function*(rooms: RoomsService, others: OtherCalls, request: Incoming) {
-  // Most nodes never get here, so they need not load the definition.
-  const { calls, openApi } = yield* Effect.promise(() => import("./BackendApi.ts"))
-  const route = `${request.method} ${urlOf(request).pathname}`
-  if (route === "GET /api/backend/openapi.json") return HttpServerResponse.unsafeJson(openApi())
-  const name = Object.values(calls.endpoints)
-    .find(({ method, path }) => `${method} ${path}` === route)?.name
-  const call = name === undefined || name === "inspect" ? others[route] : methodOf(rooms, name)
-  if (!call) {
+/** Loading the definition pauses the rooms. Most nodes never need it, and neither does a backup. */
+const definition = Effect.promise(() => import("./BackendApi.ts"))
+
+const callOf = Effect.fnUntraced(
+  function*(rooms: RoomsService, route: string): Effect.fn.Return<OtherCalls[string] | Answer> {
+    const { calls, openApi } = yield* definition
+    if (route === "GET /api/backend/openapi.json") return HttpServerResponse.unsafeJson(openApi())
+    const name = Object.values(calls.endpoints).find(({ method, path }) => `${method} ${path}` === route)?.name
+    if (name !== undefined && name !== "inspect") return methodOf(rooms, name)
     const names = Object.keys(calls.endpoints).join(", ")
     return responseOf(invalid("path", `Expected POST /api/backend/CALL, where CALL is one of ${names}`), 404)
   }
+)
+
+const answer = Effect.fnUntraced(function*(rooms: RoomsService, others: OtherCalls, request: Incoming) {
+  const route = `${request.method} ${urlOf(request).pathname}`
+  const call = others[route] ?? (yield* callOf(rooms, route))
+  if (typeof call !== "function") return call
   if (Number(request.headers["content-length"]) > bodyBytesMax) {
     return responseOf(invalid("body", "is larger than 16 MiB"), 413)
   }

@@ -7,8 +7,8 @@ import { batchMax, type Queue as QueueState, type QueueRequest } from "../../pro
 import { createMatchRoom } from "../../protocol/Unlisted.ts"
 import { randomBytes } from "./Tokens.ts"
 
-/** A step takes a few microseconds. */
-const stepsAtOnce = 128
+/** On a full server, whose rooms are not in the CPU's cache, a step takes up to 50 µs. */
+const stepsAtOnce = 48
 
 /** Lets timers and sockets have their turn, which `Effect.yieldNow` does not. */
 export const pause: Effect.Effect<void> = Effect.sleep(1)

@@ -78,7 +78,7 @@ const playerProblems = {
 /** The results that another run with `--continue` may improve, once the game has been changed. */
 const deferred: ReadonlyArray<Restored> = ["set-aside", "unkept"]
 
-const reports: ByStore<(results: Results, file: string) => Effect.Effect<void>> = {
+const reports: ByStore<(results: Results, file: string, continues: boolean) => Effect.Effect<void>> = {
   players: Effect.fnUntraced(function*(results) {
     const restored = results("restored").count + results("present").count + results("closed").count
     if (restored > 0) yield* Console.log(`Restored the data of ${Progress.count(restored, "players")}.`)
@@ -97,10 +97,14 @@ const reports: ByStore<(results: Results, file: string) => Effect.Effect<void>> 
       `Not restored: ${Progress.count(unkept, "replays")}. They need servers with a storage, and a game with replays.`
     )
   }),
-  rooms: Effect.fnUntraced(function*(results, file) {
-    yield* Console.log(`Restored ${Progress.count(results("restored").count + results("closed").count)} from ${file}.`)
+  rooms: Effect.fnUntraced(function*(results, file, continues) {
     const present = results("present").count
-    if (present > 0) yield* Console.log(`The servers already had ${Progress.count(present)} of this backup.`)
+    // A first run begins on empty servers, so they have a room only because a slow write of it was repeated.
+    const restored = results("restored").count + results("closed").count + (continues ? 0 : present)
+    yield* Console.log(`Restored ${Progress.count(restored)} from ${file}.`)
+    if (continues && present > 0) {
+      yield* Console.log(`The servers already had ${Progress.count(present)} of this backup.`)
+    }
     const setAside = results("set-aside")
     if (setAside.count > 0) {
       const reason = "the game has no migration that connects their versions with its own"
@@ -130,7 +134,7 @@ const restore = Effect.fnUntraced(
         restoreStore(ask, backup, store),
         (problem) => `${problem} The restore is incomplete. To finish it, run the command again with --continue.`
       )
-      yield* reports[store](results, file)
+      yield* reports[store](results, file, continues)
       isComplete &&= deferred.every((result) => results(result).count === 0)
     }
     if (isComplete) yield* ask("restore-end", { backup: backup.id })
